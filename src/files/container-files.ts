@@ -52,7 +52,7 @@ export interface NamedServer {
 const ZOO_CFG_NAME = /^zoo[\w.-]*\.cfg$|^zookeeper\.(properties|conf|cfg)$/i
 /** A line of a shell script that appends to a zoo.cfg or replaces text in it. */
 const CHANGES_ZOO_CFG = /(?:>>|\btee\s+-a|\bsed\s.*-i|\benvsubst\b).*zoo[\w.-]*\.cfg/
-const MERGE = 'Name the merged file: docker compose config > merged.yml.'
+const MERGE = 'Specify the merged file: docker compose config > merged.yml.'
 const MANIFESTS_MAX = 200
 const HELM_VALUES = [
   'replicaCount',
@@ -75,7 +75,7 @@ export function variableServer(file: string, text: string): DeployedServer {
     throw new ZktuneError('BadConfigValue', {
       where: file,
       what: 'it has no variables of a ZooKeeper server in the official, the Bitnami or the Confluent image',
-      mend: 'Name the zoo.cfg that the server reads.',
+      mend: 'Specify the zoo.cfg that the server reads.',
     })
   }
   const environment = { ...read, addition: { ...lineAfter(text, text.length), between: '=', after: '' } }
@@ -109,7 +109,7 @@ export function yamlServers(
     throw new ZktuneError('BadConfigValue', {
       where: `${file}:${documents.line}:${documents.column}`,
       what: `invalid YAML: ${documents.what}`,
-      mend: 'Correct the syntax, or name a zoo.cfg.',
+      mend: 'Correct the syntax, or specify a zoo.cfg.',
     })
   }
   const blueprint = documents.map(readBlueprint).find((each) => each !== null)
@@ -211,7 +211,7 @@ export function unknownName(file: string, name: string, names: readonly (string 
     what: `there is no ZooKeeper server "${name}" in this file`,
     mend:
       known.length === 0
-        ? `Name the file alone: ${file}.`
+        ? `Specify the file alone: ${file}.`
         : `Select one: ${known.map((each) => `${file}#${each}`).join(', ')}.`,
   })
 }
@@ -248,13 +248,13 @@ function problemsOf(file: string, servers: readonly FoundServer[], texts: readon
 
 /** How to get the file out of the container. */
 function copyText({ platform, name, cores }: DescribedContainer, path: string | null): string {
-  if (path === null) return 'Name the zoo.cfg that the server reads.'
+  if (path === null) return 'Specify the zoo.cfg that the server reads.'
   const command =
     platform === 'compose'
       ? `docker compose cp ${name ?? 'SERVICE'}:${path} zoo.cfg`
       : `kubectl exec POD -- cat ${path} > zoo.cfg`
   const limit = cores === null ? '' : ` The copy lacks the CPU limit: to measure it, add --set cores=${cores}.`
-  return `Copy the file that the server reads, and name it: ${command}.${limit}`
+  return `Copy the file that the server reads, and specify it: ${command}.${limit}`
 }
 
 function filesOf(
@@ -454,7 +454,7 @@ function ambariServer(file: string, { lines, heap }: Blueprint): DeployedServer 
   const complete = '/etc/zookeeper/conf/zoo.cfg on a server'
   if (lines.length === 0 && heap === null) {
     const what = 'this Ambari blueprint changes no setting of ZooKeeper'
-    throw new ZktuneError('BadConfigValue', { where: file, what, mend: `Name the complete file: ${complete}.` })
+    throw new ZktuneError('BadConfigValue', { where: file, what, mend: `Specify the complete file: ${complete}.` })
   }
   const why = 'Ambari takes it from the defaults of its stack'
   const place = lines[0]?.place ?? { line: 1, column: 1 }
@@ -498,7 +498,7 @@ function checkIsComplete(file: string, { name, placeOfLine, others }: EmbeddedTe
   throw new ZktuneError('BadConfigValue', {
     where: `${file}:${placeOfLine(0).line}`,
     what: `${script} in the same ConfigMap changes this zoo.cfg before the server starts`,
-    mend: `Copy the file that the server reads, and name it: kubectl exec POD -- cat /conf/zoo.cfg > zoo.cfg. To read the unchanged text: ${file}#${name}.`,
+    mend: `Copy the file that the server reads, and specify it: kubectl exec POD -- cat /conf/zoo.cfg > zoo.cfg. To read the unchanged text: ${file}#${name}.`,
   })
 }
 
@@ -529,7 +529,7 @@ function helmTemplate(file: string): ZktuneError {
   return new ZktuneError('BadConfigValue', {
     where: file,
     what: 'this is a template of a Helm chart, not a manifest',
-    mend: 'Render the chart with your values, and name the result: helm template CHART -f VALUES > manifests.yaml.',
+    mend: 'Render the chart with your values, and specify the result: helm template CHART -f VALUES > manifests.yaml.',
   })
 }
 
@@ -537,7 +537,7 @@ function otherTemplate(file: string): ZktuneError {
   return new ZktuneError('BadConfigValue', {
     where: file,
     what: 'this is a template, from which another program makes a YAML file',
-    mend: 'Name the file that it makes.',
+    mend: 'Specify the file that it makes.',
   })
 }
 
@@ -567,7 +567,7 @@ function noServer(
     return new ZktuneError('BadConfigValue', {
       where: `${file}:${line}`,
       what: `${operator} makes the configuration of its ZooKeeper servers from this resource, and zktune does not`,
-      mend: `Copy the file that a server reads, and name it: ${command}.${lost.join('')}`,
+      mend: `Copy the file that a server reads, and specify it: ${command}.${lost.join('')}`,
     })
   }
   if (unread !== null) {
@@ -578,7 +578,7 @@ function noServer(
     return new ZktuneError('BadConfigValue', {
       where: file,
       what: 'these look like values of a Helm chart, and only the chart knows which settings follow from them',
-      mend: `Render the chart, and name the result: helm template CHART -f ${kinds.length === 0 ? shellWord(file) : 'VALUES'} > manifests.yaml.`,
+      mend: `Render the chart, and specify the result: helm template CHART -f ${kinds.length === 0 ? shellWord(file) : 'VALUES'} > manifests.yaml.`,
     })
   }
   const images = [
@@ -595,6 +595,6 @@ function noServer(
   return new ZktuneError('BadConfigValue', {
     where: file,
     what: `there is no ZooKeeper server in this file: ${content}`,
-    mend: 'Name the zoo.cfg that the server reads.',
+    mend: 'Specify the zoo.cfg that the server reads.',
   })
 }

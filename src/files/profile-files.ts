@@ -47,7 +47,7 @@ export function requireFolder(flag: string, path: string | undefined): void {
   const found = whatIsAt(path)
   if (found === 'folder') return
   const what = found === 'nothing' ? 'folder not found' : 'this is a file, not a folder'
-  const mend = found === 'nothing' ? `Create it with: ${commandLine('mkdir -p', [path])}` : 'Name a folder.'
+  const mend = found === 'nothing' ? `Create it with: ${commandLine('mkdir -p', [path])}` : 'Specify a folder.'
   throw new ZktuneError('BadConfigValue', { where: `${flag} ${path}`, what, mend })
 }
 
@@ -93,7 +93,10 @@ export function checkedText(file: string, text: string, kind: 'profile' | 'confi
     throw new ZktuneError('BadConfigValue', { where: file, what, mend })
   }
   if (text.includes('\0')) {
-    refuse('this is not a text file: it contains zero bytes', 'Save it as UTF-8 if it is UTF-16, or name another file.')
+    refuse(
+      'this is not a text file: it contains zero bytes',
+      'Save it as UTF-8 if it is UTF-16, or specify another file.',
+    )
   }
   if (kind !== 'manifest' && text.length > CHARACTERS_MAX) {
     refuse(`the file has ${text.length} characters; the limit for a ${kind} is ${CHARACTERS_MAX}`, 'Check the path.')
@@ -108,7 +111,7 @@ function readText(file: string, kind: 'profile' | 'configuration', bytesMax = CO
     const message = error instanceof Error ? error.message : String(error)
     if (error instanceof Error && 'code' in error && error.code === 'EISDIR') throw isFolder(file, kind)
     if (error instanceof FileTooLarge && kind === 'configuration') {
-      const mend = 'Name a smaller file. For a chart, render only its ZooKeeper part: helm template --show-only.'
+      const mend = 'Specify a smaller file. For a chart, render only its ZooKeeper part: helm template --show-only.'
       throw new ZktuneError('BadConfigValue', {
         where: file,
         what: `the file cannot be read: ${message}`,
@@ -132,5 +135,5 @@ function readText(file: string, kind: 'profile' | 'configuration', bytesMax = CO
 
 function isFolder(file: string, kind: string): ZktuneError {
   const what = `this is a folder, not a ${kind}`
-  return new ZktuneError('BadConfigValue', { where: file, what, mend: 'Name a file in it.' })
+  return new ZktuneError('BadConfigValue', { where: file, what, mend: 'Specify a file in it.' })
 }

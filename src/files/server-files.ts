@@ -62,7 +62,7 @@ export function configurationsAt(path: string): readonly string[] {
   throw new ZktuneError('BadConfigValue', {
     where: path,
     what: 'no configuration file such as *.cfg found in this folder or below',
-    mend: 'Name the configuration file.',
+    mend: 'Specify the configuration file.',
   })
 }
 
@@ -263,7 +263,7 @@ function checkedServer(server: DeployedServer, file: string): DeployedServer {
   throw new Refusal('BadConfigValue', {
     where: server.file,
     what: `this is not a zoo.cfg: ${content}`,
-    mend: 'Name the zoo.cfg that the server reads.',
+    mend: 'Specify the zoo.cfg that the server reads.',
   })
 }
 
@@ -355,7 +355,7 @@ function hbaseServer(file: string, text: string, files: UserFiles): DeployedServ
     const made = { writer: 'HBase', lines: new Secret(lines), place: { line: 1, column: 1 }, name: null } as const
     const isUnused = environment?.startsServers === false
     const note = isUnused
-      ? `${file}: ${HBASE_JVM_FILE} sets HBASE_MANAGES_ZK=false, so no ZooKeeper server uses these settings. Name the zoo.cfg of your servers.`
+      ? `${file}: ${HBASE_JVM_FILE} sets HBASE_MANAGES_ZK=false, so no ZooKeeper server uses these settings. Specify the zoo.cfg of your servers.`
       : `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
     return {
       file,
@@ -369,7 +369,7 @@ function hbaseServer(file: string, text: string, files: UserFiles): DeployedServ
   throw new ZktuneError('BadConfigValue', {
     where: file,
     what: `this is XML, not a zoo.cfg: ${xmlContent(text)}`,
-    mend: 'Name the zoo.cfg that the ZooKeeper servers read.',
+    mend: 'Specify the zoo.cfg that the ZooKeeper servers read.',
   })
 }
 
@@ -377,7 +377,7 @@ function template(file: string): ZktuneError {
   return new ZktuneError('BadConfigValue', {
     where: file,
     what: 'this is a template, from which another program makes the configuration',
-    mend: 'Name the file that it makes, such as the zoo.cfg that a server reads.',
+    mend: 'Specify the file that it makes, such as the zoo.cfg that a server reads.',
   })
 }
 

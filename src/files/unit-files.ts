@@ -140,7 +140,7 @@ function scriptOf(file: string, { command, variables }: SystemdUnit, words: read
   throw new ZktuneError('BadConfigValue', {
     where: `${file}:${command.place.line}`,
     what: `this systemd unit starts ${/^[\w.-]+$/.test(program) ? program : 'a program'}, and not zkServer.sh, zookeeper-server-start, or the main class or jar of ZooKeeper`,
-    mend: 'Name the zoo.cfg that the server reads.',
+    mend: 'Specify the zoo.cfg that the server reads.',
   })
 }
 

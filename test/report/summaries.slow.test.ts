@@ -8,6 +8,7 @@ import { calibrationChart } from '../../src/report/bench/charts/calibration-char
 import { answerOf, headlineOf } from '../../src/report/compare/compare-answer.ts'
 import { compareDocument } from '../../src/report/compare/compare-document.ts'
 import { restoredTrials } from '../../src/report/recommend/published/restore.ts'
+import { proposalFor } from '../../src/tools/recommend/decision/recommendation.ts'
 import { headlineOf as adviceHeadline } from '../../src/report/recommend/screen/headline.ts'
 import { adviceOn } from '../../src/report/recommend/screen/race-table.ts'
 import type { CompareResult } from '../../src/tools/compare/compare-result.ts'
@@ -129,7 +130,9 @@ describe('a recommendation', () => {
           expect(screenText(restoredTrials(JSON.parse(JSON.stringify(json)) as typeof json, []))).toContain(headline)
           for (const row of json.rows ?? []) {
             const advice = adviceOn(row, recommendation)
-            if (/^(no gain found|unconfirmed|no time)$/.test(advice)) expect(row.valueSource).toBe('test-servers')
+            const isJudged = advice === 'not recommended' && ['no-gain', 'loss'].includes(row.outcome)
+            if (advice === 'undecided' || (isJudged && proposalFor(row, recommendation) === undefined))
+              expect(row.valueSource).toBe('test-servers')
             if (advice.startsWith('not measured')) expect(row.valueSource).toBe('not-measured')
             if (advice !== 'included') continue
             for (const { key, to } of row.candidate.changes)
@@ -137,7 +140,7 @@ describe('a recommendation', () => {
           }
           const [, after, before] = /throughput (\S+) instead of (\S+) ops\/s on the test servers/.exec(headline) ?? []
           const shown = json.outlook?.figures.find(({ metric }) => metric === 'all.opsPerSecond')
-          if (after !== undefined && /^(Make|Set|Change|Remove) /.test(headline)) {
+          if (after !== undefined && /^(Turn on|Set|Change|Remove) /.test(headline)) {
             expect([before, after]).toEqual([rounded(shown?.today ?? 0), rounded(shown?.promised ?? 0)])
             expect(shown?.sources).toEqual({ today: 'test-servers', recommended: 'test-servers' })
           }

@@ -161,7 +161,7 @@ function planToFile(differing: ReadonlyMap<string, Pair>): ChangePlan | null {
   if (!hasWholeList(view))
     return noPlan(
       'The server list differs, and that of the file is not complete.',
-      'Name a file with all server lines.',
+      'Specify a file with all server lines.',
     )
   // A server spells an unchanged line in its own way.
   const servers = reportedLines(server).map(

@@ -46,7 +46,7 @@ function explained({ id, severity, when, why, mend, releases, source }: RuleText
     Severity: severity,
     When: when,
     Effect: why,
-    Fix: `${instructionText(mend)} For running servers, zktune lint FILE --verbose has the steps.`,
+    Fix: `${instructionText(mend)} For running servers, zktune lint FILE --verbose lists the steps.`,
     Releases: releases,
     Source: source === 'advice' ? null : source,
   })

@@ -10,7 +10,7 @@ export function withCautions(remarks: readonly Remark[], server: DeployedServer)
   return remarks.map((remark) => {
     const own = findings.filter(({ key }) => key === remark.key)
     const mend = (remark.kind === 'unknown-key' ? own[0]?.mend : undefined) ?? remark.mend
-    const caution = ` This fix needs steps: first run ${commandLine('zktune lint', [server.file])}.`
+    const caution = ` This fix needs extra steps: first run ${commandLine('zktune lint', [server.file])}.`
     return { ...remark, mend: own.some(({ rollout }) => rollout?.kind === 'steps') ? mend + caution : mend }
   })
 }

@@ -69,7 +69,7 @@ export const JVM_CHECKS: Checks = {
       }
       yield {
         ...place,
-        what: `${strayIn} puts a word before the main class that is no option of Java${option === HIDDEN ? '' : `: ${option}`}`,
+        what: `${strayIn} puts a word before the main class that is not a Java option${option === HIDDEN ? '' : `: ${option}`}`,
         mend: 'Delete the word. Each blank ends an option, so the value can have no comment, and no option with a blank.',
       }
     }

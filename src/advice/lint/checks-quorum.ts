@@ -16,7 +16,7 @@ export const QUORUM_CHECKS: Checks = {
       const absent = ids.filter((id) => !hasLine(server, id))
       if (absent.length === 0) continue
       const who = absent.length === 1 ? `server ${absent[0]}` : `servers ${absent.join(', ')}`
-      const outcome = isQuorumOf(server.members, idsOf(server)) ? '' : ', and the other servers are no quorum'
+      const outcome = isQuorumOf(server.members, idsOf(server)) ? '' : ', and the other servers do not form a quorum'
       yield server.atMember(`group.${group}`, `group.${group} contains ${who}, but there is no server line${outcome}`)
     }
   },
@@ -37,7 +37,7 @@ export const QUORUM_CHECKS: Checks = {
     if (weighted === undefined) return
     yield server.atMember(
       `weight.${weighted.id}`,
-      'observers have so much weight that all voters together are no quorum',
+      'observers have so much weight that all voters together do not form a quorum',
     )
   },
   'impossible-host-name': function* (server) {

@@ -203,7 +203,7 @@ export const VALUE_CHECKS: Checks = {
     if (line.key.startsWith('zookeeper.') || keyOfHeading(line.key) !== undefined) return null
     if (line.key === HIDDEN) {
       const mend = say`Delete ${THE_LINE}, join it to the line above, or add the missing "=".`
-      return { what: 'the line is a single word, and no setting', mend }
+      return { what: 'the line is a single word, not a setting', mend }
     }
     const meant = suggestKey(line.key)
     const [, family] = /^(server|group|weight)\.N$/.exec(meant ?? '') ?? []
@@ -237,7 +237,7 @@ export const VALUE_CHECKS: Checks = {
     const bare = suggestKey(line.key)
     if (bare === null || bare.startsWith('zookeeper.')) {
       // Mostly a property of log4j, such as zookeeper.log.dir. No setting of the server is lost.
-      const what = `${line.key} starts with "zookeeper.", and names no setting`
+      const what = `${line.key} starts with "zookeeper.", and is not a known setting`
       return {
         what,
         severity: 'warning',

@@ -21,7 +21,7 @@ export const RELEASE_CHANGES: readonly ReleaseChange[] = [
   },
   {
     since: ['3.5.3'],
-    text: 'Of the four-letter words, only srvr works without 4lw.commands.whitelist.',
+    text: 'The only four-letter word that works without 4lw.commands.whitelist is srvr.',
     exposedBy: [],
   },
   {

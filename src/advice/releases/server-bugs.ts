@@ -433,7 +433,7 @@ export const SERVER_BUGS: readonly KnownBug[] = [
     side: 'server',
     harm: 'leaves-quorum',
     title: 'A valid certificate is refused if it has other kinds of alternative names.',
-    about: 'The check of host names fails on an alternative name that is no DNS name and no address.',
+    about: 'The check of host names fails on an alternative name that is neither a DNS name nor an address.',
     since: ['3.5.5'],
     isFirstKnown: true,
     fixed: ['3.5.9', '3.6.2'],

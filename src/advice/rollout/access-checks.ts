@@ -115,7 +115,7 @@ function needsCertificate(server: Server): boolean {
 function allowWords(words: readonly string[]): Action {
   return manual(
     null,
-    `Allow ${words.join(' and ')} in the JVM options of each server, which zktune has not seen: extend their whitelist, or add -Dzookeeper.${WORDS_KEY}=srvr,${words.join(',')},mntr. Later checks need that, and you can take it back at the end.`,
+    `Allow ${words.join(' and ')} in the JVM options of each server, which zktune has not seen: extend their whitelist, or add -Dzookeeper.${WORDS_KEY}=srvr,${words.join(',')},mntr. Later checks need that, and you can undo it at the end.`,
   )
 }
 

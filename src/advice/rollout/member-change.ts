@@ -128,7 +128,7 @@ function listRefusal({ before, after }: Sides): NoPlan | null {
   if (unnamed !== undefined)
     return noPlan(
       `The members change, and no file has the host of server ${unnamed.id}.`,
-      'Name two folders with the zoo.cfg and the myid of every server.',
+      'Specify two folders with the zoo.cfg and the myid of every server.',
     )
   if (after.servers.length > 1 && voterCount(after.members) === 0)
     return noPlan('The new list has no voter.', 'Make at least one server a participant.')

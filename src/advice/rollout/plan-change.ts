@@ -226,7 +226,7 @@ function listHazards({ before, after }: Sides, change: MemberChange): readonly H
     return [
       caution(
         null,
-        'The files do not have the whole server list. The plan holds for three or more voters that stay the same.',
+        'The files do not have the whole server list. The plan is valid for three or more voters that stay the same.',
       ),
     ]
   const text =

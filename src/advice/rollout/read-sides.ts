@@ -51,7 +51,7 @@ export function readSides(
   if (!isKnown && was !== null && is !== null && was !== is)
     return noPlan(
       'The number of replicas changes, and the files do not have the server list.',
-      'Name the zoo.cfg of a running server, and a copy with the new list.',
+      'Specify the zoo.cfg of a running server, and a copy with the new list.',
     )
   const split = isKnown ? [old, next].find((views) => !isOneEnsemble(views)) : undefined
   if (split !== undefined) {

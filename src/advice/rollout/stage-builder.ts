@@ -68,7 +68,7 @@ export class StageBuilder {
       const text =
         this.running.length === 1
           ? 'Clients cannot work while the only server restarts.'
-          : 'Clients cannot work while a voter restarts, because the others are no quorum.'
+          : 'Clients cannot work while a voter restarts, because the others do not form a quorum.'
       this.warn({ kind: 'outage', key: null, text: `${text} ${SESSIONS_END}` })
     }
     const moves = pairs.flatMap(([old, next]) => movesBetween(old, next))

@@ -7,6 +7,9 @@ const DAILY_BYTES_LARGE = 10 * 2 ** 30
 /** Share of the disk space that the files may fill; the rest is for other data and a late purge. */
 const DISK_SHARE_MAX = 0.5
 
+/** The condition under which `purgeHoursFor` chooses the hourly purge, for commands that do not know the write rate. */
+export const BUSY_PURGE_TEXT = `snapshots and logs grow by more than ${DAILY_BYTES_LARGE / GIB} GiB a day, or would fill the disk within two days`
+
 /** The value for autopurge.purgeInterval. Null means unknown. */
 export function purgeHoursFor(dailyBytes: number | null, spaceBytes: number | null): number {
   const dailyBytesMax = Math.min(DAILY_BYTES_LARGE, DISK_SHARE_MAX * (spaceBytes ?? Infinity))

@@ -116,7 +116,7 @@ function explaining(file: string, { where = file, mend }: OutputOptions, work: (
     if (error instanceof ZktuneError || errnoOf(error) === null) throw error
     const explained = explainSystemError(error)
     const what = `the file cannot be written: ${explained.what}`
-    const usual = errnoOf(error) === 'ENOENT' ? 'Name a file in an existing, writable folder.' : explained.mend
+    const usual = errnoOf(error) === 'ENOENT' ? 'Specify a file in an existing, writable folder.' : explained.mend
     throw new ZktuneError('DiskFailed', { where, what, mend: mend ?? usual, cause: error })
   }
 }

@@ -86,7 +86,7 @@ export function eventText(event: DisturbingEvent): string {
     case 'aborted':
       return 'the calling program stopped the run'
     case 'resume':
-      return 'the search was resumed after a break'
+      return 'the search was resumed after an interruption'
     case 'suspension':
       return `the run was suspended for ${durationText(event.durationMs, 2)}`
     case 'killed-server':
@@ -121,7 +121,8 @@ export function disturbanceWarnings(disturbances: readonly Disturbance[] | undef
     const kinds = new Map(events.map((event) => [event.kind, eventText(event)]))
     const what =
       [...kinds.values()].join(', and ') + (events.length > kinds.size ? ` (${events.length} events in all)` : '')
-    if (kinds.has('resume')) return `${what}. No pair spans a break, but the machine may have changed its speed.`
+    if (kinds.has('resume'))
+      return `${what}. Both trials of each pair ran without a break, but the speed of the machine may have changed.`
     if (effect === 'repeated') return `${what}; the unfinished ${unit} was measured again.`
     return `${what}, so the results are disturbed. Fix: ${eventFix(first)}`
   })

@@ -32,7 +32,8 @@ export function bugIdIn(word: string): string | null {
 /** @throws ZktuneError UnknownName for a number that is no release of ZooKeeper */
 export function checkRelease(release: Release, word: string): Release {
   if (release.major === 3) return release
-  const mend = 'Name the release of ZooKeeper, such as 3.8.4, not that of Kafka or an image. The command srvr shows it.'
+  const mend =
+    'Specify the ZooKeeper release, such as 3.8.4, not the version of Kafka or of an image. The command srvr shows it.'
   throw new ZktuneError('UnknownName', { where: word, what: 'zktune knows only releases 3.x of ZooKeeper', mend })
 }
 
@@ -53,7 +54,7 @@ export function explainBug(id: string, flags: ExplainFlags, shell: Shell): void 
     const page = id.startsWith('CVE')
       ? 'https://zookeeper.apache.org/security.html'
       : `https://issues.apache.org/jira/browse/${id}`
-    const what = `this is not among the bugs that zktune knows; its table is a selection, and reaches up to ${TABLE_DATE}`
+    const what = `this is not among the bugs that zktune knows; its list is not complete, and covers bugs known up to ${TABLE_DATE}`
     throw new ZktuneError('UnknownName', { where: id, what, mend: `Look it up at ${page}` })
   }
   const traces = bug.traces.map((trace) => ({ ...trace, message: trace.message?.source }))

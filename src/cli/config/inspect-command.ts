@@ -22,7 +22,7 @@ export async function inspectCommand(flags: InspectFlags, shell: Shell): Promise
   if (flags.serving !== undefined) return await answerServing(flags.serving, flags, shell)
   if (flags.wait !== undefined) {
     const mend = 'Add --serving all, or --can-stop with an id.'
-    throw new ZktuneError('UsageConflict', { where: '--wait', what: 'there is no answer to wait for', mend })
+    throw new ZktuneError('UsageConflict', { where: '--wait', what: 'this flag needs a check to wait for', mend })
   }
   const { inspected, production, latency, top, nextCommand, isRecordAsked, save } = await inspect(flags, shell)
   const next = nextCommand === null ? null : commandAfter('Next:', nextCommand)

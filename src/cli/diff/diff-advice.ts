@@ -35,16 +35,16 @@ export async function diffAdvice(
   const saved = readRecommendation(folder)
   const misfit = saved === null ? 'it is damaged, or from another command' : misfitIn(saved.result, ADVICE)
   if (saved === null || misfit !== null) {
-    const mend = 'Name the output folder of zktune recommend, or a zoo.cfg.'
+    const mend = 'Specify the output folder of zktune recommend, or a zoo.cfg.'
     throw new ZktuneError('BadConfigValue', {
       where: folder,
-      what: `result.json is no recommendation: ${misfit}`,
+      what: `result.json is not a recommendation: ${misfit}`,
       mend,
     })
   }
   const connect = connectStringOf(inputs)
   if (connect === '') {
-    const mend = `Name a file in the folder, or run: ${commandLine('zktune diff', [folder, 'zk1:2181,zk2:2181,zk3:2181'])}`
+    const mend = `Specify a file in the folder, or run: ${commandLine('zktune diff', [folder, 'zk1:2181,zk2:2181,zk3:2181'])}`
     throw new ZktuneError('UsageConflict', {
       where: folder,
       what: 'a recommendation is compared with running servers',

@@ -58,7 +58,7 @@ export async function diff(
     return EXIT.done
   }
   if (paths.every((path) => path === STDIN)) {
-    const mend = 'Name a file for one of the two.'
+    const mend = 'Specify a file for one of the two.'
     throw new ZktuneError('UsageConflict', {
       where: 'zktune diff',
       what: 'both configurations cannot come from stdin',

@@ -27,8 +27,8 @@ export function diffRecords(
   if (before === null || after === null) {
     throw new ZktuneError('UsageConflict', {
       where: files[before === null ? 0 : 1],
-      what: 'this file has no saved figures of production, and the other file has',
-      mend: 'Name two files of zktune inspect --save, or two configurations.',
+      what: 'only the other file contains saved production metrics',
+      mend: 'Specify two files of zktune inspect --save, or two configurations.',
     })
   }
   const changes = factChanges(before, after)

@@ -19,7 +19,7 @@ import { documentOf, recordsText } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
 import { refuseOutput, savePlan } from './diff-plan.ts'
 
-const USAGE = 'Name one file and two releases: zktune diff zoo.cfg 3.8.4 3.9.4'
+const USAGE = 'Specify one file and two releases: zktune diff zoo.cfg 3.8.4 3.9.4'
 
 export function namesRelease(operands: readonly string[]): boolean {
   return operands.some((word) => releaseNamed(word) !== null)

@@ -29,7 +29,7 @@ export async function diffRunning(operands: readonly string[], flags: DiffFlags,
   refuseSilence(running.reports, connect)
   const mute = running.reports.filter(({ silence, settings }) => silence !== null || settings === null)
   if (mute.length === running.reports.length) {
-    const mend = 'Add conf to 4lw.commands.whitelist, or name the port of the AdminServer with --admin-port.'
+    const mend = 'Add conf to 4lw.commands.whitelist, or specify the port of the AdminServer with --admin-port.'
     throw new ZktuneError('NotSupported', { where: connect, what: 'no server reports its settings', mend })
   }
   for (const { endpoint, notes } of mute)

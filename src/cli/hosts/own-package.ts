@@ -27,7 +27,7 @@ export function ownPackage(): Uint8Array {
     throw new ZktuneError('NotSupported', {
       where: 'zktune hosts',
       what: 'zktune is not built, so it cannot be copied into the pods',
-      mend: 'Run `npm ci` in the folder of zktune, or name another package with --package.',
+      mend: 'Run `npm ci` in the folder of zktune, or specify another package with --package.',
     })
   }
   const files = NEEDED.flatMap((name) => filesOf(join(ROOT, name))).filter(
@@ -42,7 +42,7 @@ export function ownPackage(): Uint8Array {
 /** @throws ZktuneError BadConfigValue for a file that is not a package */
 export function readPackage(file: string): Uint8Array {
   const where = `--package ${file}`
-  const mend = 'Name the .tgz file that `npm pack` wrote.'
+  const mend = 'Specify the .tgz file that `npm pack` wrote.'
   let bytes: Buffer
   try {
     const { size } = statSync(file)

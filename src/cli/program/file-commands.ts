@@ -31,7 +31,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
 
   const diff = program
     .command('diff')
-    .summary('Compare files, running servers, figures or releases.')
+    .summary('Compare files, running servers, metrics or releases.')
     .description(
       'Compare two files, a file or a recommendation with running servers, two files of inspect --save, or two releases.',
     )

@@ -135,7 +135,7 @@ function flagWords(command: Command, flag: string, given: readonly string[], val
   throw new ZktuneError('UsageConflict', {
     where: `zktune ${command.name()}`,
     what: `${flag} takes one value, got ${all.join(' and ')}`,
-    mend: areFiles ? `Name one, or compare them: ${commandLine('zktune compare', all)}` : 'Name only one.',
+    mend: areFiles ? `Specify one, or compare them: ${commandLine('zktune compare', all)}` : 'Name only one.',
   })
 }
 

@@ -47,7 +47,7 @@ export function report(runs: readonly string[], given: ReportFlags, shell: Shell
   if (page !== undefined)
     throw new ZktuneError('UsageConflict', {
       where: page,
-      what: 'this is no saved run',
+      what: 'this is not a saved run',
       mend: `To write that file, use --export ${shellWord(page)}.`,
     })
   const find = (run: string): string => findRun(run, given.results, shell)

@@ -49,7 +49,7 @@ export async function rerunComparison(
   if (sweep?.limit !== undefined)
     throw new ZktuneError('NotSupported', {
       where: path,
-      what: 'a search for a limit chooses its values anew',
+      what: 'a search for a limit chooses different values in each run',
       mend: `Run: ${repeatedComparison(earlier)}`,
     })
   refuseUnrepeatable(

@@ -33,7 +33,7 @@ export function findRun(typed: string, results: string | false | undefined, { en
   if (found.length > 1)
     throw unknown(
       `${found.length} saved runs have such a name`,
-      `Name one, such as ${found.slice(-NAMES_SHOWN).join(' or ')}.`,
+      `Specify one, such as ${found.slice(-NAMES_SHOWN).join(' or ')}.`,
     )
   if (isEmpty)
     throw unknown(

@@ -81,7 +81,7 @@ function refuseUsed(folder: string, given: string): void {
   throw new ZktuneError('UsageConflict', {
     where: given,
     what: 'this folder is not empty, and existing keys are never overwritten',
-    mend: 'Name a new folder.',
+    mend: 'Specify a new folder.',
   })
 }
 
@@ -94,7 +94,7 @@ async function writeCertificates(folder: string, servers: readonly ServerNames[]
     throw new ZktuneError('DiskFailed', {
       where: folder,
       what: `the files cannot be written: ${error.message}`,
-      mend: 'Name a folder that you can write to.',
+      mend: 'Specify a folder that you can write to.',
       cause: error,
     })
   }

@@ -29,7 +29,7 @@ export async function install(release: string | undefined, flags: InstallFlags, 
 
 function list({ json, maven, mirror, sha512 }: InstallFlags, shell: Shell): ExitCode {
   if (maven === true || mirror !== undefined || sha512 !== undefined) {
-    const mend = 'Name one, such as: zktune install 3.9'
+    const mend = 'Specify one, such as: zktune install 3.9'
     throw new ZktuneError('UsageConflict', { where: 'zktune install', what: 'the release is missing', mend })
   }
   const releases = cachedReleases(shell.environment).map(({ version, home }) => ({ version: version ?? '', home }))
@@ -62,8 +62,8 @@ function mirrorOf(text: string): URL {
   if (url?.protocol === 'https:' || url?.protocol === 'http:') return url
   throw new ZktuneError('BadConfigValue', {
     where: '--mirror',
-    what: 'this is no address that begins with https:// or http://',
-    mend: `Name the folder with the releases, such as ${APACHE_ARCHIVE}. For a release on this machine, unpack it and use --zookeeper-home.`,
+    what: 'the address must begin with https:// or http://',
+    mend: `Specify the folder with the releases, such as ${APACHE_ARCHIVE}. For a release on this machine, unpack it and use --zookeeper-home.`,
   })
 }
 

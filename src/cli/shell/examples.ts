@@ -107,7 +107,7 @@ export const EXAMPLES = {
     { line: 'zktune inspect --from zk1:2181,zk2:2181,zk3:2181', does: 'roles, settings, lint findings and load' },
     {
       line: 'zktune inspect --from zk1:2181,zk2:2181 --save production.json',
-      does: 'also save the figures, for --from',
+      does: 'also save the metrics, for --from',
     },
     { line: 'zktune inspect --from zk1:2181,zk2:2181,zk3:2181 --can-stop 2', does: 'check before a restart' },
     {

@@ -9,9 +9,10 @@ export function systemNotes(command: string, isCalculation: boolean): readonly s
   const measures = MEASURING.includes(command) && !isCalculation
   return [
     isWindows && 'Printed commands are for a POSIX shell, such as Git Bash.',
-    measures && 'Left out for servers on this machine: their process memory, and shares of CPU. These need Linux.',
+    measures &&
+      'Not available for servers on this machine: their process memory, and equal CPU shares. These need Linux.',
     measures &&
       isWindows &&
-      'Left out too: the costs of a hang, because Windows cannot freeze a server. --engine apache needs WSL.',
+      'Also not available: the test of a hung leader, because Windows cannot freeze a server. --engine apache needs WSL.',
   ].filter((note) => note !== false)
 }

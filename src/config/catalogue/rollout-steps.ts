@@ -24,7 +24,7 @@ export const CONF = 'the conf command'
 export const LIST_BY_CONF = `If other servers run, read their list with ${CONF}.`
 export const STOP_ONE = 'Stop one server.'
 export const SAME_ZXID = 'Compare the Zxid in srvr with that of the other servers.'
-export const ROOM_FOR_OTHERS = 'Choose a limit that also holds while one server is down.'
+export const ROOM_FOR_OTHERS = 'Choose a limit that is high enough even while one server is down.'
 export const STOP_ALL = 'Check that all servers show the same Zxid in srvr, then stop all of them.'
 
 export function inSteps(why: string, ...steps: readonly Instruction[]): RolloutPlan {

@@ -90,7 +90,7 @@ interface RefusedOption {
   readonly line: number
   /** The probable option; null: unknown. */
   readonly meant: string | null
-  /** Set for a word that is no option: the variable that has it. */
+  /** Set for a word that is not an option: the variable that has it. */
   readonly strayIn?: string
 }
 

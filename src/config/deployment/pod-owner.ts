@@ -84,7 +84,7 @@ export function ownerText({ owner }: ManagedPods): string {
     isOperator(owner) && owner.product === null
       ? ' zktune does not know its fields, or the settings that it forces.'
       : ''
-  return `The ${owner.kind} ${owner.name} owns these pods, and takes direct edits back. ${place}${doubt}`
+  return `The ${owner.kind} ${owner.name} owns these pods, and reverts direct edits. ${place}${doubt}`
 }
 
 /** @param value null: the default @returns a clause; null: the operator is not known to override this edit */

@@ -29,7 +29,7 @@ export function parseClusterAddress(input: string): ClusterAddress {
     return { namespace, name, context, ...(port !== undefined && { port: Number(port) }) }
   throw new ZktuneError('BadConfigValue', {
     where: input,
-    what: 'this is no address of a StatefulSet',
+    what: 'this is not the address of a StatefulSet',
     mend: 'Write k8s://NAMESPACE/NAME in lower case. Add :PORT for another client port, and @CONTEXT for another context of kubectl.',
   })
 }

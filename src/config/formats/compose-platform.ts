@@ -8,7 +8,7 @@ const PLAIN_DEPLOY = ['resources', 'replicas']
 export function composePlatform(root: YamlNode, service: YamlNode): Knowledge {
   const services = root.at('services').fields.map(({ value }) => value)
   if (!services.includes(service))
-    return { kind: 'unknown', why: 'the program that starts this container, which is no service of a Compose file' }
+    return { kind: 'unknown', why: 'the program that starts this container, which is not a service in a Compose file' }
   const field = services.flatMap((each) => each.at('deploy').fields).find(({ name }) => !PLAIN_DEPLOY.includes(name))
   const [sign] = [
     field !== undefined && `deploy.${field.name}`,

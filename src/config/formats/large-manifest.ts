@@ -23,7 +23,7 @@ export function relevantObjects(file: string, text: string): string {
     throw new ZktuneError('BadConfigValue', {
       where: file,
       what: `the YAML documents that mention ZooKeeper have ${sizeText(size)}; the limit is ${sizeText(PARSED_CHARACTERS_MAX)}`,
-      mend: 'Name a file with only the ZooKeeper servers and their ConfigMaps and Secrets.',
+      mend: 'Specify a file with only the ZooKeeper servers and their ConfigMaps and Secrets.',
     })
   }
   return objects

@@ -52,7 +52,7 @@ function parseSelector(text: string): readonly Matcher[] {
   if (found.map(([whole]) => whole).join('') === text && matchers.every(isValid)) return matchers
   const mend = 'Write it as in PromQL, such as {job="zookeeper",pod=~"zk-.*"}, and quote the whole value for the shell.'
   // The text before an @ can be a part of a password.
-  const what = `{${text.includes('@') ? '…' : text}} is no valid selector`
+  const what = `{${text.includes('@') ? '…' : text}} is not a valid selector`
   throw new ZktuneError('BadConfigValue', { where: '--from', what, mend })
 }
 

@@ -27,21 +27,22 @@ export function isRecordText(text: string): boolean {
 
 /** A plain number or text in place of a value counts as stated. @throws ZktuneError DamagedFile, NotSupported */
 export function readRecord(file: string, text: string): Facts {
-  const damaged = (what: string, mend = 'Correct it, or save the figures again with zktune inspect --save.'): never => {
+  const damaged = (what: string, mend = 'Correct it, or save the metrics again with zktune inspect --save.'): never => {
     throw new ZktuneError('DamagedFile', { where: file, what, mend })
   }
-  const { [MARK]: format, facts } = jsonRecordIn(text) ?? damaged('the saved figures are cut off, or are no valid JSON')
+  const { [MARK]: format, facts } =
+    jsonRecordIn(text) ?? damaged('the saved metrics are cut off, or are not valid JSON')
   if (typeof format === 'number' && format > FORMAT) {
-    const what = `a later release of zktune saved these figures, in format ${format}`
+    const what = `a later release of zktune saved these metrics, in format ${format}`
     throw new ZktuneError('NotSupported', { where: file, what, mend: 'Update zktune.' })
   }
   if (format !== FORMAT || !isRecord(facts))
-    return damaged(`saved figures need "${MARK}": ${FORMAT} and an object "facts"`)
+    return damaged(`saved metrics need "${MARK}": ${FORMAT} and an object "facts"`)
   const read: Partial<Record<FactName, Fact<number | string>>> = {}
   for (const [key, written] of Object.entries(facts)) {
     const name = FACT_NAMES.find((known) => known === key)
     if (name === undefined)
-      return damaged(`"${key}" is no figure of production`, `Delete it.${didYouMean(key, FACT_NAMES)}`)
+      return damaged(`"${key}" is not a known production metric`, `Delete it.${didYouMean(key, FACT_NAMES)}`)
     if (written === UNKNOWN || written === null) continue
     const fact = isRecord(written) ? written : { ...stated(written, file) }
     const { value, basis, source, period = null } = fact

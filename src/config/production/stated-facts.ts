@@ -11,8 +11,8 @@ import { factsFrom, stated, type Production } from './production.ts'
 
 export const STATED_FLAGS = [
   flag('--tree <size>', 'znodes in production and the mean size of their values: 100000x1KiB'),
-  flag('--watches <count>', 'standing watches on all servers together'),
-  flag('--idle-sessions <count>', 'connected clients beside those of the load'),
+  flag('--watches <count>', 'open watches, summed over all servers'),
+  flag('--idle-sessions <count>', 'connected clients in addition to those that send the load'),
   flag('--average-writes <count>', 'writes per second in production, averaged over a day'),
   commandLineOnly(flag('--grow <factor>', 'multiply the data, the clients and the rates of production')),
 ]

@@ -208,7 +208,7 @@ export const CLIENT_SIGNALS = {
     ),
   ),
   'bad-connect-string': clientCause(
-    'The connect string is empty, or is no list of hosts with their ports.',
+    'The connect string is empty, or is not a list of hosts and ports.',
     'A HostProvider may not be empty',
     'ConnectStringParser.<init>',
     ...ofLibrary('C', ...['no port in ', 'invalid port in '].map((text) => ({ text, line: /ZOO_ERROR/ }))),

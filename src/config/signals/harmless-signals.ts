@@ -53,7 +53,7 @@ export const HARMLESS_SIGNALS = {
     line: /Got zxid 0x[0-9a-f]+(?:00000001 expected| expected 0x1\b)/,
   }),
   'new-leader': harmless(
-    'A new leader counts the answers to its first proposal, which is no transaction.',
+    'A new leader counts the answers to its first proposal, which is not a transaction.',
     ...[' not first!', 'Trying to commit future proposal'].map((text) => ({ text, line: /zxid 0x[0-9a-f]*0{8} from/ })),
   ),
   'first-proposal': harmless('It adds a zxid to the line "not first!" before it.', {

@@ -102,7 +102,7 @@ export const RESOURCE_SIGNALS = {
   ),
   pause: ifLong(
     generalCause(
-      'All threads of the process stood still.',
+      'All threads of the process were paused.',
       MONITOR,
       { ...JAVA_8, text: 'application threads were stopped', line: /were stopped: (?<amount>\d+[.,]\d+) seconds/ },
       { text: 'We slept ', line: /We slept (?<amount>\d+)ms instead of/, releases: 'HBase' },
@@ -144,7 +144,7 @@ export const RESOURCE_SIGNALS = {
   ),
 
   'kafka-request': cause(
-    'The first message of a connection has a valid length, but is no request for a session. The protocol of Kafka starts in this way.',
+    'The first message of a connection has a valid length, but is not a session request. The protocol of Kafka starts in this way.',
     {
       text: 'Unreasonable length',
       line: /length = (?<amount>-?\d+)/,
@@ -185,7 +185,7 @@ export const RESOURCE_SIGNALS = {
     { text: 'Unexpected handshake length', line: /received: (?<amount>-?\d{9,})/, releases: 'ClickHouse' },
   ),
   'foreign-peer': cause(
-    'A program that is no ZooKeeper server, or a server with other TLS settings, connected to the election port.',
+    'A program other than a ZooKeeper server, or a server with other TLS settings, connected to the election port.',
     { text: 'Received packet with invalid packet', line: /invalid packet: (?<amount>-?\d+)/ },
     { text: 'Got unrecognized protocol version', line: /protocol version (?<amount>-?\d+)/, releases: '3.5+' },
     { text: 'Invalid server id', line: /Invalid server id: (?<amount>-?\d{6,})/ },
@@ -216,7 +216,7 @@ export const RESOURCE_SIGNALS = {
   }),
 
   'address-limit': cause(
-    'One address has as many connections as maxClientCnxns allows, and the server closes each further one. From 3.5, one line can stand for many.',
+    'One address has as many connections as maxClientCnxns allows, and the server closes each further one. From 3.5 on, one line can represent many refusals.',
     {
       text: 'Too many connections from',
       line: /Too many connections from \S*?\/?(?<subject>[^\s/]+) - max is (?<limit>\d+)/,

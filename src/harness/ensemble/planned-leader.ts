@@ -21,7 +21,7 @@ export async function electLastVoter(ensemble: LocalEnsemble, voters: number, pa
     }
     throw new ZktuneError('ServerFailed', {
       where: `server ${voters}`,
-      what: `it stands for the leader of production, but has lost ${ELECTIONS_MAX} elections`,
+      what: `it represents the production leader, but has lost ${ELECTIONS_MAX} elections`,
       mend: 'Check whether the machine is overloaded, or choose a hardware profile.',
     })
   } catch (error) {

@@ -103,7 +103,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
       const missing = await gatherFrom(host.name, [], () => host.agent.call('missingProvider', own))
       this.#missingProvider ??= missing && {
         what: `${missing.what} on ${host.name}`,
-        mend: 'Name the archive of a release with that jar in --zookeeper-home.',
+        mend: 'Specify the archive of a release with that jar in --zookeeper-home.',
       }
     }
   }

@@ -39,7 +39,7 @@ export function ignoredInRehearsal(
   if (unknown === undefined) return { ignored: all.flatMap((name) => promiseNamed(name) ?? []), accepted }
   throw new ZktuneError('UnknownName', {
     where: '--ignore',
-    what: `"${unknown}" is no guarantee, request, rule, setting or difference of this rehearsal`,
+    what: `"${unknown}" is not a guarantee, request, rule, setting or difference of this rehearsal`,
     mend: `Use a name that the result shows.${didYouMean(unknown, [...own, ...REHEARSAL_PARTS, ...ALL_PROMISES])}`,
   })
 }
@@ -56,7 +56,7 @@ export function knownRule(name: string, where: string): string {
   if (RULE_IDS.includes(name)) return name
   throw new ZktuneError('UnknownName', {
     where,
-    what: name === '' ? 'the comment names no rule' : `there is no rule "${name}"`,
+    what: name === '' ? 'the comment does not specify a rule' : `there is no rule "${name}"`,
     mend: `Use the id that a finding has in brackets.${didYouMean(name, RULE_IDS)}`,
   })
 }

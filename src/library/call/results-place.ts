@@ -28,7 +28,7 @@ function noFolder(given: string): ZktuneError {
   return new ZktuneError('BadConfigValue', {
     where: `--results ${given}`,
     what: 'this is a file, not a folder',
-    mend: `Name the folder of the runs. To print this run: ${commandLine('zktune report', [given])}`,
+    mend: `Specify the folder of the runs. To print this run: ${commandLine('zktune report', [given])}`,
   })
 }
 

@@ -72,7 +72,7 @@ export function readArms(typed: readonly string[], given: ArmFlags, problems: Pr
   if (names.length < 2 || names.length > ARMS_MAX) {
     const what = `a comparison needs 2 to ${ARMS_MAX} configurations, got ${names.length}`
     const mend =
-      'Name zoo.cfg files, profiles or releases, or add --sweep. The same one twice shows the variation of the machine.'
+      'Specify zoo.cfg files, profiles or releases, or add --sweep. The same one twice shows the variation of the machine.'
     problems.push({ code: 'UsageConflict', where: 'zktune compare', what, mend })
   }
   const addresses = names.filter(isRunningEnsemble)
@@ -126,7 +126,7 @@ function runningArms(
     return refuse(
       other,
       'a running ensemble can be compared only with running ensembles',
-      'Start this one with zktune up, and name its address.',
+      'Start this one with zktune up, and specify its address.',
     )
   if (flags.allowRemoteWrites !== true) {
     const what =
@@ -236,7 +236,7 @@ function profileOf(name: string, kind: 'profile-file' | 'profile'): Profile {
 }
 
 function refuseRemote({ engine }: CompareFlags, problems: Problem[]): void {
-  const mend = 'Name the addresses as arguments: zktune compare host:port host:port --allow-remote-writes.'
+  const mend = 'Specify the addresses as arguments: zktune compare host:port host:port --allow-remote-writes.'
   if (engine === 'remote')
     problems.push({
       code: 'NotSupported',

@@ -103,7 +103,7 @@ function sweptBaseline(names: readonly string[], texts: readonly string[], probl
     })
   } else if (names.length > 1) {
     const what = `a sweep changes one configuration, got ${names.length}`
-    problems.push({ code: 'UsageConflict', where: SWEEP, what, mend: 'Name only the baseline.' })
+    problems.push({ code: 'UsageConflict', where: SWEEP, what, mend: 'Specify only the baseline.' })
   }
   throwProblems(problems)
   return { axes, baseline: names[0] ?? '', declared: COMPARE_FLAGS }

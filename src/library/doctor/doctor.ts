@@ -106,7 +106,7 @@ export async function doctor(
     gather(unsaved, () => {
       using folder = claimNewFolder(output)
       saveCopies(copies)
-      writeRecommendation(folder, files, 'Free space, or name another folder.')
+      writeRecommendation(folder, files, 'Free space, or specify another folder.')
     })
   }
   return { result: json, summary: documentOf(true), forms, unsaved }
@@ -140,7 +140,7 @@ function usageProblems(paths: readonly string[], flags: DoctorFlags): Problem[] 
   return problems
 }
 
-const USAGE = 'Name logs, saved metrics, a zoo.cfg or a data folder, or add --from host:port.'
+const USAGE = 'Specify logs, saved metrics, a zoo.cfg or a data folder, or add --from host:port.'
 
 /** "No problem found" must not stand for "nothing was read". */
 function refuseUnread({ inputs }: Diagnosis, isPiped: boolean, podDoubts: readonly string[]): void {

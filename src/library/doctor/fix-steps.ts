@@ -44,7 +44,7 @@ export function fixStepsOf({ incidents }: Diagnosis, { deployments }: Inputs, { 
   if (before === undefined)
     return only(
       paragraph(
-        'Name your zoo.cfg, Compose or Kubernetes file too, and add --output FOLDER. zktune then writes the change as a diff.',
+        'Specify your zoo.cfg, Compose or Kubernetes file too, and add --output FOLDER. zktune then writes the change as a diff.',
       ),
     )
   if (output === undefined)

@@ -12,10 +12,10 @@ const CHANGE = 'change of recommend'
 
 const OFFERS = {
   recommended: 'All changes that the result recommends.',
-  'search-result': 'The values that the wide search has found. The report lists their lines.',
+  'search-result': 'The values found by the search over all settings. The report lists their lines.',
   'smaller-heap': 'Lowers the heap to the calculated size. That frees memory, and leaves less headroom for growth.',
   'smaller-memory-limit':
-    'Lowers the memory limit to the need of the heap. That frees memory on the node, and leaves less for the page cache.',
+    'Lowers the memory limit to what the heap needs. That frees memory on the node, and leaves less for the page cache.',
   'more-memory': 'Gives each server the memory that its heap needs. Each node must have that much.',
   'smaller-volume': 'Shrinks the data volume to the calculated size. The data must move to a new volume.',
   'smaller-log-volume': 'Shrinks the log volume to the calculated size. The logs must move to a new volume.',
@@ -81,7 +81,7 @@ type Entry = readonly [name: string, meaning: string]
 function returns(): readonly Entry[] {
   return [...allKnobs(), ...ownKnobs(), { key: 'jvm.collector' }, { key: 'jvm.gcThreads' }].map(({ key }) => [
     `default-${key}`.toLowerCase(),
-    `Removes ${key}, so that its default applies. zktune explain ${key} has the effect and the costs.`,
+    `Removes ${key}, so that its default applies. zktune explain ${key} describes the effect and the costs.`,
   ])
 }
 
@@ -90,7 +90,7 @@ function sizeOffers(): readonly Entry[] {
     const { plain, larger, same } = sizeOfferNames(key)
     return [
       [plain, `Sets ${sizeName(key)} to the calculated value.`],
-      [larger, `Raises ${sizeName(key)}. It needs --accept, because the calculation rests on an assumption.`],
+      [larger, `Raises ${sizeName(key)}. It needs --accept, because the calculation is based on an assumption.`],
       [same, `Gives all servers the same value for ${sizeName(key)}, which lowers it for one of them.`],
     ]
   })
@@ -99,7 +99,7 @@ function sizeOffers(): readonly Entry[] {
 function easings(): readonly Entry[] {
   return [...FIRST_RULES, ...LATER_RULES].map(({ kind }) => [
     `ease-${kind}`,
-    `Makes the change that zktune doctor names for the incident "${kind}". It may leave the cause in place.`,
+    `Makes the change that zktune doctor suggests for the incident "${kind}". It may not remove the cause.`,
   ])
 }
 

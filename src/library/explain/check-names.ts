@@ -5,7 +5,7 @@ import { PROMISE_TEXTS } from '../../report/verify/verify-document.ts'
 import { FOUR_LETTER_WORDS } from '../../tools/verify/rehearsal/request-names.ts'
 
 const FSCK_RULES = {
-  'assumed-setting': 'The result rests on a setting that fsck could not read.',
+  'assumed-setting': 'The result depends on a setting that fsck could not read.',
   'changed-setting': 'The files were written with other settings than those of the server.',
   'damaged-log': 'A part of a transaction log cannot be read.',
   'damaged-snapshot': 'A part of a snapshot cannot be read.',
@@ -27,7 +27,7 @@ const FSCK_RULES = {
   'record-too-large': 'A stored record is larger than jute.maxbuffer allows.',
   recovering: 'A built-in server has lost a part of its log, and does not vote until it has copied it.',
   'repeated-transactions': 'The log has some transactions twice.',
-  'stray-file': 'Something has the name of a log file, but is none.',
+  'stray-file': 'A folder or a broken link has the name of a log file.',
   'torn-tail': 'The log ends with an incomplete write, which is normal after a crash.',
   'unfinished-segment': 'The newest log file of a built-in server has no entries, which is normal after a crash.',
   'unknown-transaction': 'The log has a transaction that no release can read.',
@@ -55,7 +55,7 @@ const REHEARSAL_PARTS = {
   backup: 'The AdminServer can take a snapshot.',
   restore: 'The AdminServer can restore a snapshot.',
   'safe-order': 'The change has a known safe order of steps.',
-  rollback: 'The change can be taken back.',
+  rollback: 'The change can be rolled back.',
   'data-loss': 'The plan loses data, for example by a restart without a volume.',
   'apache-parser': 'The parser of Apache ZooKeeper accepts your own files.',
   heartbeats: 'Old and new servers keep their heartbeats. A very long tick leaves that untested.',

@@ -21,7 +21,7 @@ export function countedWorkload(
   if (readsPerSecond === undefined || writesPerSecond === undefined) {
     throw new ZktuneError('NotSupported', {
       where: connect,
-      what: 'no server tells how many reads and writes it has processed',
+      what: 'no server reports how many reads and writes it has processed',
       mend: 'Allow mntr with 4lw.commands.whitelist (from release 3.6 on), or use zktune record.',
     })
   }

@@ -110,6 +110,7 @@ function usageProblems(
     problems.push({ code: 'UsageConflict', where: '--access', what, mend })
   if (access !== true && question === null)
     refuse(`unknown question "${access}"`, `Use one of ${QUESTIONS.join(', ')}, or none.`)
-  if (connect === '' && from.length === 0) refuse('--from is required', 'Name the servers, a data folder or a zoo.cfg.')
+  if (connect === '' && from.length === 0)
+    refuse('--from is required', 'Specify the servers, a data folder or a zoo.cfg.')
   return problems
 }

@@ -117,7 +117,7 @@ function save(flags: InspectFlags, production: Production, inspected: Inspected 
   if (file !== undefined) {
     writeOutputFile(file, recordText(production), { where: `--save ${file}`, isNew: true })
     summaries.push(
-      paragraph(`${file} has the figures of production. It has no name or value of a znode, and no setting.`),
+      paragraph(`${file} contains the production metrics. It includes no znode names, values or settings.`),
     )
   }
   if (inspected !== null && saveWorkload !== undefined) {

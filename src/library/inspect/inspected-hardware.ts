@@ -112,9 +112,10 @@ function syncsOf(
 const PING = 'Take it from ping between two servers.'
 const NO_ROUND_TRIP = {
   standalone: 'a standalone server has none.',
-  'no leader': `only the leader tells it, and it is not among the servers that answered. ${PING}`,
+  'no leader': `only the leader reports it, and it is not among the servers that answered. ${PING}`,
   'too few': `the leader has timed too few acknowledgements of its followers. ${PING}`,
-  'too short': 'followers acknowledge almost as fast as the leader syncs, so the loopback interface stands in.',
+  'too short':
+    'followers acknowledge almost as fast as the leader syncs, so the value is that of the loopback interface.',
 }
 
 function roundTripValue(servers: readonly CountedServer[]): HardwareValue {

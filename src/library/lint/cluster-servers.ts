@@ -23,7 +23,7 @@ export async function clusterServers(
     throw new ZktuneError('BadConfigValue', {
       where: input,
       what: 'there is no configuration to check',
-      mend: 'Name a copy of zoo.cfg.',
+      mend: 'Specify a copy of zoo.cfg.',
     })
   if (managed !== null) caller.progress.note(ownerText(managed))
   for (const [path, text] of deployment.texts?.reveal() ?? []) files.texts.set(path, text)

@@ -32,7 +32,7 @@ export function refuseFixOf(paths: readonly string[], flags: LintFlags): void {
   if (flags.inPlace === true && flags.fix !== true) refuse('--in-place has an effect only with --fix', 'Add --fix.')
   if (flags.fix === true && flags.security === true)
     refuse('--fix cannot close security risks', 'Change the file as the findings say, and check it again.')
-  if (flags.fix === true && paths.includes(STDIN)) refuse('--fix cannot change stdin', 'Name the file.')
+  if (flags.fix === true && paths.includes(STDIN)) refuse('--fix cannot change stdin', 'Specify the file.')
   if (flags.fix === true && paths.some(isClusterAddress))
     refuse('--fix changes nothing in a cluster', 'For a plan, run zktune recommend --quick --from with this address.')
 }
@@ -59,7 +59,9 @@ export function fixFiles(
 
 function leftNote({ file, line, rule, withheldFix, rollout }: LintFinding): readonly string[] {
   if (withheldFix === undefined || rollout?.kind !== 'steps') return []
-  return [`Not fixed: ${file}:${line} [${rule}] needs steps; read them before you start the server. ${rollout.why}`]
+  return [
+    `Not fixed: ${file}:${line} [${rule}] needs extra steps; read them before you start the server. ${rollout.why}`,
+  ]
 }
 
 /**

@@ -8,7 +8,7 @@ import { statefulSetOf } from '../../advice/rollout/stateful-set.ts'
 import type { Handover, StageFolder, WrittenPlan } from '../../advice/rollout/written-plan.ts'
 import { viewOf } from '../../tools/sizing/provision-of.ts'
 
-const WHY = 'the manifest does not tell the settings that run in the pods'
+const WHY = 'the manifest does not show the settings that run in the pods'
 
 /** Gives copies from a pod their container and their StatefulSet. @param read the deployment with the facts of its pods */
 export function inPods(copies: Deployment, { managed, servers: [read] }: Deployment): Deployment {

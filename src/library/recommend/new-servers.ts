@@ -96,10 +96,10 @@ function assumptionsOf(ensemble: NewEnsemble, plan: RunPlan, sizing: Sizing, fla
     ...calculated.map(({ key, to }) =>
       key === 'autopurge.purgeInterval'
         ? `No backup needs old snapshots and logs: ${key}=${to} deletes them.`
-        : `${key}=${to} is calculated; zoo.cfg has the reason.`,
+        : `${key}=${to} is calculated; a comment in zoo.cfg explains it.`,
     ),
     isOpen && 'Only trusted clients reach the servers: nobody has to log in.',
-    plan.links.length > 0 && 'The delays of the profile describe your network. They are no setting.',
+    plan.links.length > 0 && 'The delays of the profile describe your network. They are not a ZooKeeper setting.',
     lost !== null && `The servers run without containers: zktune has no Compose or Kubernetes file with ${lost}.`,
   ].filter((text) => text !== false)
 }

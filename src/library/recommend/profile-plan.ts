@@ -91,7 +91,7 @@ function refusalsOf({ name, concern }: Profile, lineage: readonly Profile[], rel
       if (key.startsWith('zktune.'))
         return refusal(`--quick writes files for Apache ZooKeeper, which has no ${key}`, 'Choose another profile.')
       const why = ignoredBy(key, release)
-      return why === null ? [] : refusal(`${key} is ${why}`, 'Name a later release with --zookeeper-version.')
+      return why === null ? [] : refusal(`${key} is ${why}`, 'Specify a later release with --zookeeper-version.')
     })
 }
 

@@ -34,7 +34,7 @@ export function calculationFlags(given: RecommendFlags, caller: Caller): Recomme
   const setsOnlyCores = hasServers && given.set?.every((text) => text.startsWith(`${CORES}=`)) === true
   for (const name of typed.filter((each) => !OF_A_CALCULATION.includes(each) || (each === 'set' && !setsOnlyCores))) {
     const edit =
-      'Write that setting into a copy of your zoo.cfg. zktune diff OLD NEW --output plan has the steps for it.'
+      'Write that setting into a copy of your zoo.cfg. zktune diff OLD NEW --output plan writes the steps for it.'
     const mends: Readonly<Record<string, string>> = {
       connect: `Use --from ${given.connect}.`,
       pin: edit,
@@ -60,7 +60,7 @@ export function calculationFlags(given: RecommendFlags, caller: Caller): Recomme
     Object.entries(given).filter(([name]) => isKept(name)),
   )
   const flags = sessions === undefined ? kept : { ...kept, idleSessions: sessions }
-  if (flags.config === STDIN) refuse('--config -', 'a diff needs a file', 'Save the text as a file, and name that.')
+  if (flags.config === STDIN) refuse('--config -', 'a diff needs a file', 'Save the text as a file, and specify that.')
 
   throwProblems(problems)
   return flags

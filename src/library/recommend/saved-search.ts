@@ -107,7 +107,7 @@ export function readSavedSearch(folder: string, budget?: string): SavedSearch {
     throw new ZktuneError('BadConfigValue', { where: `--resume ${folder}`, what, mend })
   }
   if (!existsSync(resolve(folder, JOURNAL_FILE))) {
-    refuse('there is no saved search in this folder', 'Name the --output folder of an earlier search.')
+    refuse('there is no saved search in this folder', 'Specify the --output folder of an earlier search.')
   }
   const { journal, entries } = Journal.open(new RealDisk(), resolve(folder))
   journal.close()
@@ -117,7 +117,7 @@ export function readSavedSearch(folder: string, budget?: string): SavedSearch {
     return { ...migrated(first, entries), finished: finishedIn(folder, first, entries, budget) }
   }
   return refuse(
-    'this folder has no journal of a tuning',
+    'this folder has no journal from zktune recommend',
     'Use the folder given to --output, or start again without --resume.',
   )
 }

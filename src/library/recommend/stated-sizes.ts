@@ -38,7 +38,7 @@ export function statedSizes(flags: SizeFlags, deployment: Deployment | null, pro
       code: 'UsageConflict',
       where,
       what,
-      mend: `Remove ${where}, or name the files that your servers use.`,
+      mend: `Remove ${where}, or specify the files that your servers use.`,
     })
   }
   compare('--servers', stated.voters, membersOf(viewOf(server))?.voters ?? null, String)

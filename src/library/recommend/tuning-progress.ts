@@ -37,7 +37,7 @@ export function openingNote(task: RecommendTask): string {
   if (scopeOf(task) === 'none') return `No trial fits into this budget, so the advice is only calculated. ${useful}`
   if (wholeMs(task.budget) < usefulMs) return `This budget may only be enough for the baseline. ${useful}`
   if (scopeOf(task) === 'short' && task.plan.engine === 'apache')
-    return `This short budget goes into the baseline and the most promising changes. For the whole warm-up and all checks, use at least --budget ${minutesArgument(wholeBudgetMs(task))}.`
+    return `With this short budget, zktune measures only the baseline and the most promising changes. For a full warm-up and all checks, use at least --budget ${minutesArgument(wholeBudgetMs(task))}.`
   return `This takes about ${estimateText(expectedRunMs(task))}${task.isRaceOnly === true ? ', or longer to confirm a gain' : ''}. --quick skips the trials.`
 }
 
@@ -242,7 +242,7 @@ export class TuningProgress {
 function pricingNotes(step: PricingStep): readonly string[] {
   switch (step.kind) {
     case 'start':
-      return [`Measuring the cost of ${step.name}, in pairs with today's configuration.`]
+      return [`Measuring the cost of ${step.name}, in trials paired with your current configuration.`]
     case 'pair': {
       const left = step.leftMs === 0 ? '' : `, at most ${estimateText(step.leftMs)} left`
       return [`Pair ${step.pairs} of ${step.pairsMax} is measured${left}.`]

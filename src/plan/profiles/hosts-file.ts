@@ -179,7 +179,7 @@ function readAddress(line: Line | undefined, problems: Problem[]): string | null
   const hasPort = /^[^:]+:\d+$/.test(address)
   if (address !== '' && !isWildcard && canBeHost(address)) return address
   let what = `"${value}" is not an address`
-  if (isWildcard) what = `${value} stands for all addresses, and servers listen on a single one`
+  if (isWildcard) what = `${value} means all addresses, but servers listen on a single one`
   else if (hasPort) what = `"${value}" has a port, and the run chooses the ports`
   const mend = 'Write the IP address or the name at which the other hosts reach this one.'
   problems.push({ code: 'BadConfigValue', where, what, mend })

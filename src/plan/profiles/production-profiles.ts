@@ -51,7 +51,7 @@ export function withProduction(plan: RunPlan, production: Production, hasItsLoad
 
 function treeRemarks({ inputs, znodes }: Production): RunPlan['remarks'] {
   if (inputs.length === 0 || znodes !== undefined) return []
-  const what = 'the inputs do not tell the number of znodes, so the test servers start empty'
+  const what = 'the inputs do not show the number of znodes, so the test servers start empty'
   return [{ where: '--from', what, mend: 'Add the whole answer to mntr or a snapshot, or use --tree.' }]
 }
 

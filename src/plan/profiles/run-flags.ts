@@ -9,7 +9,7 @@ export const SERVERS_FLAG = flag(
 
 export const SET_FLAG = flag(
   '--set <key=value>',
-  'setting of zoo.cfg, key of a profile, reads=90% or a flag such as size=1KiB; repeatable',
+  'override a zoo.cfg setting, profile key or flag, such as reads=90% or size=1KiB; repeatable',
   'repeatable',
 )
 
@@ -50,10 +50,7 @@ export const REPLAY_FLAGS = [
     '--replay <trace>',
     'repeat a trace from zktune record or zktune workload; the default --duration depends on it',
   ),
-  flag(
-    '--speed <factor>',
-    'speed of --replay (default: 1); without it, a fixed rate: this multiple of the recorded rate',
-  ),
+  flag('--speed <factor>', 'multiple of the recorded request rate, for --replay (default: 1) or a recorded workload'),
 ]
 
 /** A series of measurements at different loads. */
@@ -64,7 +61,7 @@ export const SERIES_FLAGS = [
   ),
   flag(
     '--sweep <key=values>',
-    'curve over a key of --set: size=1KiB,10KiB; two make a grid; KEY=A..B with --threshold finds a limit',
+    'measure each value, as in size=1KiB,10KiB; twice for a grid; KEY=A..B with --threshold finds a limit',
     'repeatable',
   ),
 ]
@@ -154,7 +151,7 @@ export const METRICS_PORT_FLAG = flag(
 export const FROM_FLAG = commandLineOnly(
   flag(
     '--from <input>',
-    'host:port, k8s://NS/NAME, Prometheus URL, data folder, snapshot, metrics, log or figures; repeatable',
+    'host:port, k8s://NS/NAME, Prometheus URL, data folder, snapshot, metrics or log; repeatable',
     'repeatable',
   ),
 )

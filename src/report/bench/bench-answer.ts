@@ -61,7 +61,8 @@ function speedText(result: BenchResult): string {
   if (rateSearch !== null && rateSearch.ratePerSecond !== null)
     return `${verb} ${otherShareOf(result) === null && hasFoundLimit(rateSearch) ? 'up to' : 'at least'} ${foundText(rateSearch)}`
   const rate = headline.find(({ unit }) => unit === 'ops/s')
-  if (rate?.phase === THROTTLED) return 'was throttled for a comparison, so this trial shows no capacity'
+  if (rate?.phase === THROTTLED)
+    return 'was throttled for a comparison, so this trial does not show its maximum throughput'
   const phase = phases.find(({ name }) => name === rate?.phase)
   if (phase?.operations === 0 && errorCount(phase) === 0)
     return 'has no measured throughput: the measurement ended before its first reply'
@@ -86,7 +87,7 @@ function speedText(result: BenchResult): string {
 function latencySentence(result: BenchResult): string {
   const phase = leadingPhase(result)
   if (!phase?.ratePerSecond) return ''
-  if (hasMissedRate(phase)) return `. It missed the offered rate of ${rateText(phase.ratePerSecond)}`
+  if (hasMissedRate(phase)) return `. It did not reach the target rate of ${rateText(phase.ratePerSecond)}`
   const row = latencyRows(result).findLast(({ p50 }) => p50 !== null)
   if (!row?.p50) return ''
   const at = result.phases.length > 1 ? `${loadOf(phase.name, result)}, ` : ''

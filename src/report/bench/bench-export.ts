@@ -38,7 +38,7 @@ export function loadWarning(results: readonly BenchResult[]): Document {
       JSON.stringify([{ ...plan.workload, name: '', file: '' }, plan.load, plan.fullLoad?.kind]),
     ),
   )
-  return warnings(loads.size > 1 ? ['the runs differ in their load, so their figures answer different questions.'] : [])
+  return warnings(loads.size > 1 ? ['the runs had different loads, so their results are not comparable.'] : [])
 }
 
 /**

@@ -14,5 +14,5 @@ export function writeChart({ breakdown, phases, boots }: BenchResult): Document 
   const phase = phases.find(({ name }) => name === breakdown?.phase)
   if (breakdown === undefined || phase === undefined) return null
   const run = boots.length > 1 ? ', in the first run' : ''
-  return stageChart(`The parts of a write at ${rateText(phase.opsPerSecond)}${run}`, serverTimes(breakdown))
+  return stageChart(`Where a write spends its time at ${rateText(phase.opsPerSecond)}${run}`, serverTimes(breakdown))
 }

@@ -41,7 +41,7 @@ const NAMED_MAX = 2
 /** The most important first. */
 const DOUBTS = [
   ['differs', 'differs from production in'],
-  ['unknown', 'has no figure of production for'],
+  ['unknown', 'has no production value for'],
   ['unchecked', 'is not checked for'],
 ] as const
 
@@ -61,7 +61,7 @@ export function copyLine(check: CopyCheck): string {
 function otherSpeedText({ stages }: CopyCheck): string | null {
   if (stages === undefined || stages.stage === null) return null
   const both = insteadOf(msText(timeIn(stages.copy)), msText(timeIn(stages.production)))
-  return `is ${stages.verdict} (a write takes ${both}, mainly by the part "${STAGE_LABELS[stages.stage]}")`
+  return `is ${stages.verdict} (a write takes ${both}, mainly because of the stage "${STAGE_LABELS[stages.stage]}")`
 }
 
 function stageRows(check: CopyCheck): readonly string[][] {
@@ -108,10 +108,10 @@ export function copyTable(check: CopyCheck): Document {
     return `For ${listed(parts.map((part) => ROWS[part][0]))}, try ${input}.`
   })
   return titled(
-    strong('Production and its copy'),
+    strong('Production and its copy on the test servers'),
     table(
       [
-        'figure',
+        'metric',
         ...right('production', ...(isScaled(check) ? ['expected'] : []), 'test servers', 'difference'),
         'verdict',
       ],
@@ -119,8 +119,8 @@ export function copyTable(check: CopyCheck): Document {
     ),
     list([
       isScaled(check) &&
-        `The run had ${significant(check.speed ?? 1, 3)} times the rate of production, so differences are from the expected figure.`,
-      check.stages === undefined && 'Times depend on the hardware, so they have no verdict.',
+        `The run had ${significant(check.speed ?? 1, 3)} times the rate of production, so each difference is from the value expected at that rate.`,
+      check.stages === undefined && 'Times depend on the hardware, so zktune does not judge whether they match.',
       ...helps,
     ]),
   )
@@ -132,7 +132,7 @@ function leadingDoubt(check: CopyCheck): string | null {
     const [first] = own
     if (first === undefined) continue
     const labels = own.map((part) => ROWS[part][0])
-    const named = labels.length > NAMED_MAX ? [ROWS[first][0], `${labels.length - 1} more figures`] : labels
+    const named = labels.length > NAMED_MAX ? [ROWS[first][0], `${labels.length - 1} more metrics`] : labels
     const change = verdict === 'differs' && own.length === 1 ? changeOf(check, first) : null
     return `${words} ${listed(named)}${change === null ? '' : ` (${change})`}`
   }

@@ -98,7 +98,7 @@ export function costNotes(costs: readonly CostResult[], isBuiltin: boolean): rea
     ...(costs.some(({ scaled }) => scaled !== undefined)
       ? ['~ extrapolated to the full state; > measured with a part of it']
       : []),
-    ...(isBuiltin ? ['costs of the built-in engine; --engine apache has those of a JVM'] : []),
+    ...(isBuiltin ? ['costs of the built-in engine; for those of Apache, use --engine apache'] : []),
   ]
 }
 

@@ -29,7 +29,7 @@ const WORDS: Readonly<Record<Reproduction, string>> = {
 }
 
 const MEANINGS: Readonly<Record<Reproduction, string>> = {
-  reproduced: 'which is within the noise or too little to matter',
+  reproduced: 'which is within the noise or too small to matter',
   'not-reproduced': 'which noise does not explain',
   inconclusive: 'and the runs are too few or too noisy to tell; more runs (--repeat) would settle it',
 }
@@ -51,7 +51,9 @@ export function rerunDocument({ earlier, verdict, rule, figures, surroundings }:
   const main = figures.find((figure) => figure.verdict === verdict && figure.now !== null && figure.earlier !== null)
   const both = main === undefined ? '' : insteadOf(valueText(main.now, main.unit), valueText(main.earlier, main.unit))
   const answer =
-    main === undefined ? 'no figure is in both runs' : `${metricWords(main.metric)} is ${both}, ${MEANINGS[verdict]}`
+    main === undefined
+      ? 'the runs have no metric in common'
+      : `${metricWords(main.metric)} is ${both}, ${MEANINGS[verdict]}`
   return [
     group(
       paragraph(strong(`${WORDS[verdict]}: ${answer}.`)),

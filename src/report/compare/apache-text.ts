@@ -49,6 +49,6 @@ export function readCostSentences(sides: readonly { readonly plan: RunPlan }[]):
     return (weightOf(OPERATION_KINDS.filter(isRead)) / weightOf(OPERATION_KINDS)).toFixed(2)
   })
   return sides[0]?.plan.engine === 'builtin' && new Set(shares).size > 1
-    ? ['Reads cost more on Apache ZooKeeper than on the built-in engine, so this shape does not carry over']
+    ? ['Reads cost more on Apache ZooKeeper than on the built-in engine, so this curve does not apply to Apache']
     : []
 }

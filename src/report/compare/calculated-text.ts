@@ -10,7 +10,7 @@ import { group, indented, list, titled, type Document } from '../document/docume
 import { strong } from '../document/text.ts'
 import { baselineName } from './compare-figures.ts'
 
-export const SPEED_NEUTRAL = 'Speed is not compared, because no difference can affect it on the test servers'
+export const SPEED_NEUTRAL = 'Speed is not compared, because none of the differences can affect it on the test servers'
 
 const CLAUSES_MAX = 3
 const ROWS_MAX = 10

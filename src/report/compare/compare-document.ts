@@ -244,7 +244,7 @@ function outcome(result: CompareResult, comparison: ArmComparison, isVerbose: bo
   if (needsNoVerdict(result, comparison) && measured.every(({ low }) => low === null)) {
     const rows = measured.map((each) => [metricWords(each.metric), ...sideTexts(each)])
     const columns = ['one trial', ...right(baselineName(result), armName(result.arms, arm))]
-    const noise = 'The trials check that both sides serve the load. Their difference is noise.'
+    const noise = 'The trials only check that both configurations can serve the load. Any difference in speed is noise.'
     return [
       calculated,
       rows.length === 0 ? null : group(table(columns, rows), list([noise, ...figureLines(result, comparison)])),

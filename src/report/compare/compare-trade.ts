@@ -31,7 +31,7 @@ export function scalingSentence(result: CompareResult, { arm, figures }: ArmComp
   const figure = figures.find(({ basis, ratio }) => basis !== undefined && ratio !== null)
   if (figure === undefined) return null
   const name = armName(result.arms, arm)
-  if (saysNothing(figure)) return `The measured throughput of ${name} tells nothing about real machines`
+  if (saysNothing(figure)) return `The measured throughput of ${name} does not predict that of separate machines`
   if (figure.basis?.kind !== 'cpu-shares') return null
   const { verdict, ratio, low, pairs } = figure
   const [noun, mix] = requestWords(result, figure)

@@ -98,7 +98,7 @@ export function outageNote({ comparisons }: Pick<CompareResult, 'comparisons'>):
     .map((fault) => `--metric wait.${fault}`)
   if (flags.length === 0) return null
   return warnings(
-    [`clients wait longer than the ensemble is without writes. ${flags.join(' ')} gives a verdict on their wait.`],
+    [`clients wait longer than the outage of writes lasts. ${flags.join(' ')} compares how long they wait.`],
     'Note',
   )
 }

@@ -46,8 +46,10 @@ export function generatorSentence(result: CompareResult, { arm, figures }: ArmCo
     lowerBounds.other ? armName(result.arms, arm) : [],
   ].flat()
   const effect =
-    verdict === 'inconclusive' ? 'the throughput has no verdict' : 'the difference in throughput is at least that large'
-  return `The load generator was the limit of ${listed(names)}, so ${effect}. ${generatorFix(result)}`
+    verdict === 'inconclusive'
+      ? 'the throughputs cannot be compared'
+      : 'the difference in throughput is at least that large'
+  return `The load generator was the bottleneck for ${listed(names)}, so ${effect}. ${generatorFix(result)}`
 }
 
 /** A calibration has already used the free cores. */

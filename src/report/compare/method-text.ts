@@ -14,14 +14,14 @@ import { otherShareOf } from '../../harness/measure/machine/machine-finding.ts'
 
 const OWN_HOSTS = 'Fix: --hosts, with a machine for each server.'
 const OBSTACLES: Readonly<Record<ShareObstacle, string>> = {
-  system: `Equal shares of CPU need the /proc of Linux. ${OWN_HOSTS}`,
+  system: `zktune can give each server an equal CPU share only on Linux. ${OWN_HOSTS}`,
   'shared-disk': `The cores have headroom, but the servers wait for one disk. ${OWN_HOSTS}`,
   'shared-hosts': 'Several of them run on one host. Fix: a host for each server.',
   'busy-machine':
-    'The machine had too few free cores for equal shares of CPU. Fix: stop other programs, or use --hosts.',
-  elections: `Equal shares of CPU caused elections. ${OWN_HOSTS}`,
-  threshold: `A threshold must not judge throttled servers, so they got no equal shares of CPU. ${OWN_HOSTS}`,
-  'other-limit': `Equal shares of CPU would hide another limit. ${OWN_HOSTS}`,
+    'The machine had too few free cores to give each server an equal CPU share. Fix: stop other programs, or use --hosts.',
+  elections: `Limiting each server to an equal CPU share caused leader elections. ${OWN_HOSTS}`,
+  threshold: `The servers were not limited to equal CPU shares, because that would distort the threshold check. ${OWN_HOSTS}`,
+  'other-limit': `Limiting each server to an equal CPU share would hide another bottleneck. ${OWN_HOSTS}`,
 }
 
 /** Whether a throughput shows the cores of this machine instead of the configurations. */
@@ -37,7 +37,7 @@ export function limitLines({ arms }: CompareResult, { arm, figures }: ArmCompari
   const limits = (isNamed: (side: ComparedArm) => boolean): readonly string[] =>
     sides.flatMap((side) =>
       side.bottleneck && isNamed(side)
-        ? `The limit of ${armName(arms, side.label)} is ${bottleneckText(side.bottleneck)}.`
+        ? `The bottleneck of ${armName(arms, side.label)} is ${bottleneckText(side.bottleneck)}.`
         : [],
     )
   switch (basis.kind) {
@@ -47,13 +47,13 @@ export function limitLines({ arms }: CompareResult, { arm, figures }: ArmCompari
       const isByLatency = sides.some(({ bottleneck }) => bottleneck?.cause === 'few-requests')
       return [
         ...limits(() => true),
-        ...(isByLatency ? ['So the throughput shows the latency of the test servers, and no capacity.'] : []),
+        ...(isByLatency ? ['So this throughput reflects the latency of the test servers, not their maximum.'] : []),
       ]
     }
     case 'cpu-shares': {
       const isEmulated = sides.some(({ plan }) => Boolean(plan.hardware?.disk) || plan.links.length > 0)
       const doubt =
-        'The estimate holds only while the CPU is the limit. Real servers can reach the limit of their disk or network first.'
+        'The estimate is valid only while the CPU is the bottleneck. Real servers can reach the limit of their disk or network first.'
       return isEmulated || sides.some(waitsForHardware) ? [...limits(waitsForHardware), doubt] : []
     }
     case 'missed-shares':
@@ -86,12 +86,12 @@ export function figureLines(
   return [
     cores === undefined
       ? loadLines(sides, measured, otherShareOf({ machineFindings }) !== null)
-      : `The throughput is a ratio: each server was limited to ${coresText(cores)}, with ${openRequestsText(sides)} of ${counted(plans[0]?.workload.sessions ?? 0, 'session')} in all.`,
+      : `Only the ratio of the throughputs is meaningful: each server was limited to ${coresText(cores)}, with ${openRequestsText(sides)} of ${counted(plans[0]?.workload.sessions ?? 0, 'session')} in all.`,
     stalled === undefined
       ? []
       : `The change in throughput leaves out ${stalled.stalledPairs} of ${stalled.pairs} pairs, in which a trial stalled.`,
     hasSharedLatency
-      ? 'The latencies are those of this machine, where more servers share the same cores and disk.'
+      ? 'The latencies apply only to this machine, where more servers share the same cores and disk.'
       : [],
     marks === '' ? [] : `* includes delays from ${marks}.`,
   ].flat()

@@ -98,7 +98,7 @@ function rolloutStep({ arms, comparisons: [only, ...others] }: CompareResult): D
   if (files.length !== 2 || others.length > 0 || only?.verdict === 'worse') return null
   return only?.calculated?.addedFindings.some(needsAttention)
     ? commandAfter('Next, to see the fix:', commandLine('zktune lint', files.slice(1)))
-    : commandAfter('Next, for the steps of the change:', commandLine('zktune diff', files))
+    : commandAfter('Next, to plan the rollout:', commandLine('zktune diff', files))
 }
 
 /** The commands that measure settings which the built-in engine ignores. */

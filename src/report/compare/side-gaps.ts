@@ -43,7 +43,7 @@ export function gapSentences(arms: readonly Named[], differing: DifferingArm): r
   const sentences = [
     said('hidden-error'),
     blindSentence(differing) ?? omissionSentence(differing) ?? [],
-    lacking.length === 0 ? [] : `The test servers lack the difference in ${listed(lacking, 'and')}`,
+    lacking.length === 0 ? [] : `The test servers cannot reproduce the difference in ${listed(lacking, 'and')}`,
     gaps.filter(({ key }) => isMeasured(key)).map(({ label, what }) => `With ${armName(arms, label)}, ${what}`),
     said('shared-cores', 'overridden', 'unused', 'protection', 'stand-in'),
     ignored.length === 0 ? [] : `The test servers ignore ${keysText(ignored)}`,

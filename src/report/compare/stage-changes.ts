@@ -7,7 +7,7 @@ import { baselineName } from './compare-figures.ts'
 
 export function stageChanges(result: CompareResult, { arm, stages }: ArmComparison): Document {
   if (stages === undefined) return null
-  const chart = stageChart('The parts of a write', [
+  const chart = stageChart('Where a write spends its time', [
     [baselineName(result), stages.baseline],
     [armName(result.arms, arm), stages.value],
   ])
@@ -19,5 +19,5 @@ function changesText({ baseline, value, changed }: ComparedStages): string {
     (stage) =>
       `${STAGE_LABELS[stage]} ${insteadOf(msText(value.stagesMs?.[stage] ?? 0), msText(baseline.stagesMs?.[stage] ?? 0))}`,
   )
-  return changes.length === 0 ? '' : `Changed in a write: ${changes.join(', ')}.`
+  return changes.length === 0 ? '' : `These stages of a write changed: ${changes.join(', ')}.`
 }

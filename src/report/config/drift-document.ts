@@ -16,14 +16,14 @@ export function driftDocument(report: DriftReport, file: string | null, hasPrope
       servers.join(', '),
     ]),
   )
-  const more = hasProperties ? '' : ' The AdminServer reports more; --admin-port names its port.'
+  const more = hasProperties ? '' : ' The AdminServer reports more; set its port with --admin-port.'
   return [
     rows.length === 0 ? null : table(['setting', ...(file === null ? [] : [file]), 'running', 'servers'], rows),
     rolloutsDocument(drifts),
     group(
       paragraph(driftCountText(report)),
       drifts.some((drift) => drift.file !== null)
-        ? paragraph('A server gets the values of its file at its next start, also after a crash.')
+        ? paragraph('A server loads the values in its file at its next start, even if that follows a crash.')
         : null,
       unreported.length === 0 ? null : paragraph(`The servers do not report ${unreported.join(', ')}.${more}`),
     ),

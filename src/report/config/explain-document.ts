@@ -47,7 +47,10 @@ export function knobDocument(explanation: KnobExplanation): Document {
   ]
   const rows = knobRecords(explanation).map(([label, content]): Fact => [SHOWN_LABELS[label] ?? label, content])
   const { rollouts = [] } = explanation
-  const change: Fact = ['Change', rollouts.length === 0 ? 'Safe in a rolling restart.' : 'Can need steps, see below.']
+  const change: Fact = [
+    'Change',
+    rollouts.length === 0 ? 'Safe in a rolling restart.' : 'May need extra steps, see below.',
+  ]
   return [
     titled([strong(key), `  (${kinds.join(', ')})`], indented(2, facts([...rows, change], LABEL_WIDTH))),
     rollouts.map(({ change: lead, ...rollout }) => indented(2, rolloutDocument({ kind: 'steps', ...rollout }, lead))),

@@ -153,7 +153,7 @@ function settingTable(settings: Inspection['settings'], serverCount: number): Do
     const differs = reported.length > 1 ? ', differs' : some
     return [name, `${cut(value)}${unit === null || unit === 'port' ? '' : ` ${unit}`}`, ORIGINS[origin] + differs]
   })
-  const more = keys.length < settings.length ? 'Where servers differ, the first value is shown; --json has all.' : ''
+  const more = keys.length < settings.length ? 'Where servers differ, the first value is shown; --json lists all.' : ''
   return group(table(['setting', 'value', 'source'], rows), line(more))
 }
 

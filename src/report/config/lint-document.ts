@@ -56,7 +56,7 @@ export function lintDocument(findings: readonly LintFinding[], looked: LintedFil
 function verdictText(findings: readonly LintFinding[], { unchecked = [], hasIgnoredError }: LintedFiles): string {
   const [harm = 'other'] = findings.map(harmOf)
   if (findings.some(({ severity }) => severity === 'error')) return `Broken: ${HARM_TEXTS[harm]}.`
-  const known = unchecked.length === 0 ? '' : ' in the values that it knows'
+  const known = unchecked.length === 0 ? '' : ' in the values that it could determine'
   const scope = `${known}${hasIgnoredError === true ? ', apart from the ignored errors' : ''}`
   if (harm !== 'other') return `Lint found no error${scope}, but ${HARM_TEXTS[harm]}.`
   const warnings = findings.filter(needsAttention)
@@ -103,7 +103,7 @@ function blockOf([finding, ...repeated]: Group, looked: LintedFiles): Document {
 
 function planOf(plan: readonly PlanStep[]): Document {
   const steps = plan.map(({ rule, step }) => `[${rule}] ${step}`)
-  return titled('On running servers, this order locks no client out:', numbered(steps))
+  return titled('On running servers, follow this order so that no client is locked out:', numbered(steps))
 }
 
 function fixText({ fix, file, mend, rollout }: LintFinding, { corrected, isSecurity }: LintedFiles): string {

@@ -40,13 +40,13 @@ export function recordDiffDocument(files: readonly [string, string], changes: re
     rows.length === 0 ? null : table(['value', ...right(...files, 'change'), ''], rows),
     group(
       paragraph(recordDiffText(changes)),
-      sentence(demand, (labels) => `The demand has changed too, which can explain other changes: ${labels}.`),
+      sentence(demand, (labels) => `The load or the data has changed too, which can explain other changes: ${labels}.`),
       sentence(
         named('not comparable'),
         (labels) =>
-          `Not comparable: ${labels}. The lower maximum covers a much shorter or unknown time. Save those figures again later.`,
+          `Not comparable: ${labels}. The lower maximum was recorded over a much shorter or unknown period. Save those metrics again later.`,
       ),
-      sentence(named('unknown'), (labels) => `Only one file has: ${labels}.`),
+      sentence(named('unknown'), (labels) => `Only one of the files contains: ${labels}.`),
     ),
   ]
 }
@@ -59,7 +59,7 @@ export function recordDiffText(changes: readonly FactChange[]): string {
   const parts = [...listed('better', 'Better'), ...listed('worse', 'Worse')]
   if (parts.length > 0) return parts.join(' ')
   const same = changes.filter(({ name, verdict }) => verdict === 'same' && FACT_KINDS[name].cost !== null)
-  if (same.length === 0) return 'The files have no latency, pause or size of a snapshot that can be compared.'
+  if (same.length === 0) return 'The files contain no latency, pause or snapshot size that can be compared.'
   return `Within ${percent(CHANGE_SHARE_MIN, 'whole')}: ${labelsOf(same.map(({ name }) => name))}.`
 }
 

@@ -62,7 +62,9 @@ export function releaseDocument(notice: ReleaseNotice): Document {
       bugs.filter(({ side }) => side === 'client'),
     ),
     group(
-      paragraph([...adviceSentences(notice), `The table is a selection, and reaches up to ${tableDate}.`].join(' ')),
+      paragraph(
+        [...adviceSentences(notice), `This list is not complete, and covers bugs known up to ${tableDate}.`].join(' '),
+      ),
       bugs[0] === undefined ? null : commandAfter('One bug:', `zktune explain ${bugs[0].id}`),
     ),
   ]
@@ -91,7 +93,7 @@ export function bugRecords(bug: KnownBug): readonly (readonly [label: string, te
     ['Fixed in', fixed.length === 0 ? 'no release' : `${fixed.join(', ')} and later lines`],
     ['Not fixed', bug.remains?.text ?? ''],
     ['Happens', exposure.length === 0 ? 'with any configuration' : exposure.join(', ')],
-    ['In logs', traces.length === 0 ? 'no trace of its own' : [...new Set(traceTexts)].join('; ')],
+    ['In logs', traces.length === 0 ? 'no specific log message' : [...new Set(traceTexts)].join('; ')],
     ['Workaround', workaround ?? 'none is known'],
     ['Also', otherIds.join(', ')],
   ] as const
@@ -121,9 +123,11 @@ export function releaseDiffDocument(
     part(isDowngrade ? `Behaviour of ${from} that ${to} lacks` : `New behaviour in ${to}`, changes),
     bugList(`Bugs that only ${to} has`, newBugs),
     bugList('Fixed bugs', fixedBugs),
-    bugList('Serious bugs that stay', remaining),
+    bugList('Serious bugs in both releases', remaining),
     paragraph(
-      [...adviceSentences(notice), `These lists are a selection, and reach up to ${notice.tableDate}.`].join(' '),
+      [...adviceSentences(notice), `These lists are not complete, and cover changes up to ${notice.tableDate}.`].join(
+        ' ',
+      ),
     ),
     rehearsal.length === 0
       ? null
@@ -170,12 +174,13 @@ function adviceSentences({
   const isAnyKept = bugs.some(({ isSerious, fixed }) => isSerious && fixed.length === 0)
   return [
     dependingOnPatch > 0 &&
-      `Only some releases of ${line} have ${counted(dependingOnPatch, 'further serious bug')}; the full version number decides.`,
+      `Only some releases of ${line} have ${counted(dependingOnPatch, 'further serious bug')}; give the full version number to find out.`,
     endOfLife !== null && `ZooKeeper ${line} reached its end of life on ${endOfLife}, and gets no fixes.`,
     nearestFix !== null &&
       `The nearest release ${isAnyKept ? 'with all available fixes of serious bugs' : 'without a serious known bug'} is ${nearestFix}.`,
     coverage === 'newer' &&
       `${version} is newer than zktune's table of bugs, so it may have other bugs and more fixes.`,
-    coverage === 'older' && `${version} is older than the releases in zktune's table of bugs, so it has more.`,
+    coverage === 'older' &&
+      `${version} is older than the releases in zktune's table of bugs, so it has more bugs than are listed.`,
   ].filter((sentence) => sentence !== false)
 }

@@ -89,7 +89,7 @@ export function doctorDocument(diagnosis: Diagnosis, { isShort, next, version }:
       verdict === 'trouble' || unchecked.length === 0
         ? null
         : paragraph(
-            `These inputs cannot show: ${unchecked.map(({ trouble, needs }) => `${trouble} (needs ${needs})`).join('; ')}.`,
+            `Could not be checked with these inputs: ${unchecked.map(({ trouble, needs }) => `${trouble} (needs ${needs})`).join('; ')}.`,
           ),
       inDepth(table(['input', 'kind', ...right('lines', 'unknown'), 'period'], inputs.map(inputCells))),
     ),
@@ -111,7 +111,7 @@ function answerOf({ verdict, incidents, dangers, latency, unknown, longestReques
           `No ${dangers === undefined ? '' : 'other '}problem ${unknown.length === 0 ? 'found' : 'of ZooKeeper found, but another program has unknown messages'}`,
           latency,
         )
-      : 'Undecided: no known cause, and no proof that all is well'
+      : 'Undecided: zktune found no known cause, but cannot confirm that the servers are healthy'
   const more = incidents.length > 1 ? `, and ${counted(incidents.length - 1, 'more incident')}` : ''
   return `${first.title}${first.isOver ? ' (over)' : ''}${more}`
 }

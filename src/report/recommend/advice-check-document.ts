@@ -1,4 +1,4 @@
-/** `zktune diff` with a recommendation: the settings that have arrived, and promised beside observed. */
+/** `zktune diff` with a recommendation: the settings that have been applied, and predicted beside observed values. */
 import { counted } from '../../base/text/numbers.ts'
 import { propertyOf } from '../../config/catalogue/jvm-property.ts'
 import type { Arrival } from '../../advice/explain/arrival.ts'
@@ -14,10 +14,10 @@ import { group, paragraph, right, table, type Document } from '../document/docum
 import { marked, type Text } from '../document/text.ts'
 
 const ARRIVALS: Readonly<Record<Arrival['verdict'], Text>> = {
-  arrived: 'arrived',
+  arrived: 'applied',
   partly: marked('alert', 'on some servers'),
-  missing: marked('alert', 'not arrived'),
-  unseen: 'cannot see',
+  missing: marked('alert', 'not applied'),
+  unseen: 'not visible',
 }
 const OUTCOMES: Readonly<Record<Outcome['verdict'], Text>> = {
   kept: 'kept',
@@ -31,13 +31,15 @@ const LACKS: Readonly<Record<Lack, string>> = {
   load: "The prediction cannot be scaled to today's load, because one of the two loads is unknown.",
   peak: 'The prediction is for the moment before a purge. The servers report this moment, with preallocated space.',
   snapshots:
-    'The servers have counted too few snapshots since their start. Ask again later; this needs mntr of 3.6 or newer.',
+    'The servers have counted too few snapshots since their start. Check again later; this needs mntr from ZooKeeper 3.6 or later.',
   'data-folder': 'Add --from with a data folder.',
   'gc-log': 'Add --from with a GC log or a Prometheus history that begins after the rollout.',
   clients: 'Only clients or a test can measure that.',
   counter: 'The servers do not report that.',
-  requests: 'The servers have counted no such request. Ask again under load; this needs mntr of 3.6 or newer.',
-  'same-load': 'The prediction is for another request rate. Ask again under the load of the advice.',
+  requests:
+    'The servers have counted no such request. Check again under load; this needs mntr from ZooKeeper 3.6 or later.',
+  'same-load':
+    'The prediction is for another request rate. Check again under the load that the recommendation was made for.',
   step: 'The latency is higher than predicted, and zktune cannot see whether you have taken that step.',
 }
 const DEMAND: readonly FactName[] = [
@@ -73,8 +75,8 @@ export function adviceCheckText({ settings, servers: { checked, total }, outcome
   const where =
     checked > 0 && checked < total ? `${counted(checked, 'checked server')} of ${total}` : counted(total, 'server')
   const changes = listed({
-    arrived: count('arrived'),
-    'not arrived': count('missing', 'partly'),
+    applied: count('arrived'),
+    'not applied': count('missing', 'partly'),
     'not visible': count('unseen'),
   })
   const promises = listed({
@@ -99,19 +101,19 @@ function settingsBlock({ settings, servers }: AdviceCheck): Document {
   const ofAdmin = unseen.filter((key) => servers.withAdminServer < servers.checked && propertyOf(key) !== null)
   const others = unseen.filter((key) => !ofAdmin.includes(key)).map(sizeName)
   return group(
-    table(['setting', ...right('advised', 'running'), ''], rows),
+    table(['setting', ...right('recommended', 'running'), ''], rows),
     behind.size === 0
       ? null
       : paragraph(`Check the files of ${[...behind].join(', ')}. A server reads them only at its start.`),
     ofAdmin.length === 0
       ? null
-      : paragraph(`Only the AdminServer of each server reports ${ofAdmin.join(', ')}; --admin-port names its port.`),
+      : paragraph(`Only the AdminServer of each server reports ${ofAdmin.join(', ')}; set its port with --admin-port.`),
     others.length === 0
       ? null
-      : paragraph(`Check on the machines, because the answers do not tell: ${others.join(', ')}.`),
+      : paragraph(`Check these on the machines, because the servers do not report them: ${others.join(', ')}.`),
     servers.checked === servers.total
       ? null
-      : paragraph(`Name all ${servers.total} servers, and check that they serve.`),
+      : paragraph(`List all ${servers.total} servers, and check that they serve.`),
   )
 }
 

@@ -15,7 +15,9 @@ export function diffBlocks({ patched, byHand }: RecommendedDeployment): Document
   return [
     listing(shownDiff(patched), 'diff'),
     patched.length === 0 ? null : inDepth(paragraph('Secrets are hidden here. For patch, use ', code(DIFF_FILE), '.')),
-    byHand.length === 0 ? null : inDepth(paragraph('Not in the diff, and to be changed by hand: ', keys, '.')),
+    byHand.length === 0
+      ? null
+      : inDepth(paragraph('The diff does not include these, so change them by hand: ', keys, '.')),
   ]
 }
 

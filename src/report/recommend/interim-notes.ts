@@ -32,14 +32,14 @@ export function confirmedNotes(rows: readonly RaceRow[]): readonly string[] {
   })
   if (all.length === 0) return ['No gain is confirmed so far.']
   return [
-    'Confirmed on the test servers so far. The checks of the costs are not complete:',
+    'Confirmed on the test servers so far. Their costs are not fully measured yet:',
     ...all.map((text) => `  ${text}.`),
   ]
 }
 
 export function savedPriceNotes({ name, figures }: TargetPrice, pairs: number): readonly string[] {
   return [
-    `The cost of ${name} is saved, from ${counted(pairs, 'pair')}. --resume takes it as it is:`,
+    `The cost of ${name} is saved, from ${counted(pairs, 'pair')}. --resume reuses it:`,
     ...figures.map((figure) => {
       const [today, secured] = sideTexts(figure)
       return `  ${metricWords(figure.metric)}: ${secured} instead of ${today} (${intervalText(figure)}).`

@@ -98,7 +98,7 @@ function searchChart({ race, objective }: MeasuredRecommendation): Document {
   return chart({
     finding: `In single trials, ${words} ranged from ${text(Math.min(...values))} to ${text(Math.max(...values))}`,
     how: `One point for each measured trial, in order; ${isRate ? 'higher' : 'lower'} is better.`,
-    note: 'A trial alone is noisy: only pairs decide.',
+    note: 'A single trial is noisy, so only paired trials confirm a gain.',
     numbers: table(
       [...right('trial'), 'purpose', ...right(words)],
       trials.map(({ record, value }) => [String(record.number), trialName(record), text(value)]),
@@ -124,7 +124,7 @@ function importanceChart({ race }: MeasuredRecommendation): Document {
     value: 100 * share,
   }))
   return chart({
-    finding: `Of the changes, ${first.key} has the largest influence`,
+    finding: `The change of ${first.key} has the largest influence`,
     how: 'One bar for each change.',
     note: 'Share of the variation between all trials that each change explains alone, as predicted by the model of the search.',
     drawing: { kind: 'rows', name: 'importance', axis, axisTitle: 'Share of the variation', rows },

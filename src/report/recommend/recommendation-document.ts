@@ -6,7 +6,7 @@ import { rolloutLine } from '../config/rollout/checklist.ts'
 import { commandAfter, inDepth, type Document } from '../document/document.ts'
 import { withoutRepeats } from '../document/repeats.ts'
 import { acceptCommand } from './check-command.ts'
-import { appendix, firstPage, type PageParts } from './page/page.ts'
+import { appendix, diffSection, firstPage, type PageParts } from './page/page.ts'
 import type { Destination } from './rollout-section.ts'
 import { titleOf, warningsOf } from './screen/conditions.ts'
 import { nextSteps, type NextCommands } from './screen/next-steps.ts'
@@ -69,6 +69,6 @@ function documentOf(recommendation: Recommendation, isPage: boolean, screen: Scr
   const opening =
     isPage && recommendation.newServers === undefined
       ? [titleOf(recommendation, page.changed), warningsOf(recommendation, true), firstPage(recommendation, page)]
-      : screenOf(recommendation, screen)
+      : [screenOf(recommendation, screen), inDepth(diffSection(page.changed))]
   return [opening, withoutRepeats(opening, inDepth(appendix(recommendation, page)))]
 }

@@ -31,7 +31,7 @@ export function recoverySection(recommendation: MeasuredRecommendation): Documen
     table(head, rows),
     otherShare === undefined
       ? limitList(recommendation, recovery.value)
-      : paragraph(`No limit follows from these times, because ${otherProgramsText(otherShare)}.`),
+      : paragraph(`zktune derives no timeout from these times, because ${otherProgramsText(otherShare)}.`),
   ]
 }
 

@@ -34,7 +34,7 @@ export function rehearsalText(recommendation: MeasuredRecommendation): string {
   if (rehearsal.kind === 'not-measured') return `The changes are not rehearsed: ${rehearsal.why}.`
   const { verdict, reason, notRehearsed, hasOnlyGaps } = rehearsal.value
   if (hasOnlyGaps === true) return `${reason} ${outageText(rehearsal.value)}`
-  if (verdict !== 'passed') return `The changes are not rehearsed to the end. ${reason}`
+  if (verdict !== 'passed') return `The rehearsal of the changes did not finish. ${reason}`
   const rest = notRehearsed.length === 0 ? '' : ` Not rehearsed: ${notRehearsed.join(', ')}.`
   return `Rehearsed on Apache ZooKeeper: the plan and its rollback passed. ${outageText(rehearsal.value)}${rest}`
 }

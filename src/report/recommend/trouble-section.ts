@@ -11,13 +11,13 @@ import { section, warnings, type Document } from '../document/document.ts'
 /** Stands before the answer; empty without acute trouble. */
 export function troubleHeadline({ trouble }: Pick<Recommendation, 'trouble'>): string {
   const count = trouble.filter(isAcute).length
-  return count === 0 ? '' : `Fix ${counted(count, 'problem')} of your ensemble first`
+  return count === 0 ? '' : `Fix ${counted(count, 'problem')} in your ensemble first`
 }
 
 export function troubleText({ title, isOver, damage, risk, source }: Trouble): string {
   return [
     `${title}${isOver ? ' (over)' : ''}.`,
-    damage && `${damage} Stop no server before zktune fsck accepts its data.`,
+    damage && `${damage} Do not stop a server until zktune fsck finds its data intact.`,
     risk && `${riskText(risk)} ${precautionOf(risk) ?? HARD_LIMITS[risk.kind].trigger}`,
     source && loadSourceText(source),
   ]
@@ -26,7 +26,7 @@ export function troubleText({ title, isOver, damage, risk, source }: Trouble): s
 }
 
 export function troubleSection({ trouble, running }: Recommendation): Document {
-  const title = 'Trouble to fix first'
+  const title = 'Problems to fix first'
   if (running !== null) return section(title, incidentBlocks(running.incidents ?? []))
   if (trouble.length === 0) return null
   return section(title, warnings(trouble.map(troubleText)))

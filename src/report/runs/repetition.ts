@@ -32,7 +32,10 @@ export function repeatedComparisonVerdict(earlier: CompareResult, now: CompareRe
     return figure.verdict !== other.verdict && !verdicts.includes('inconclusive') && areApart(figure, other)
   })
   if (contradicts) {
-    return { verdict: 'not-reproduced', because: 'a metric has another verdict, and its two intervals do not overlap' }
+    return {
+      verdict: 'not-reproduced',
+      because: 'a metric has a different verdict, and its two intervals do not overlap',
+    }
   }
   if ([...before, ...after].some(({ verdict }) => verdict === 'inconclusive')) {
     return { verdict: 'inconclusive', because: 'at least one of the two comparisons has no verdict' }
@@ -69,16 +72,16 @@ export function repeatedSearchVerdict(earlier: Search, now: Search): Repetition 
     return { verdict: 'not-reproduced', because: 'the starting configuration failed in only one of the two searches' }
   }
   if (before.kind === after.kind && keptOf(earlier) === keptOf(now)) {
-    return { verdict: 'reproduced', because: 'both searches have chosen the same values' }
+    return { verdict: 'reproduced', because: 'both searches chose the same values' }
   }
   const gain = 'gain' in before ? before.gain : null
   const newGain = 'gain' in after ? after.gain : null
   return gain !== null && newGain !== null && areApart(gain, newGain)
     ? {
         verdict: 'not-reproduced',
-        because: 'the searches have chosen other values, and the intervals of their gains do not overlap',
+        because: 'the searches chose different values, and the intervals of their gains do not overlap',
       }
-    : { verdict: 'inconclusive', because: 'the searches have chosen other values, but noise can explain that' }
+    : { verdict: 'inconclusive', because: 'the searches chose different values, but noise can explain that' }
 }
 
 function keptOf({ verdict, changes }: Search): string {

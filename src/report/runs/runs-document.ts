@@ -154,7 +154,7 @@ function errorsTile(results: readonly BenchResult[], where: string): Tile {
 
 function leftOut(results: readonly BenchResult[]): Document {
   const count = results.filter(({ partial }) => partial).length
-  return warnings(count === 0 ? [] : [`the figures leave out ${counted(count, 'interrupted run')}.`], 'Note')
+  return warnings(count === 0 ? [] : [`the results leave out ${counted(count, 'interrupted run')}.`], 'Note')
 }
 
 function lookOf(run: NamedRun, runs: readonly NamedRun[]): string {

@@ -128,7 +128,7 @@ export function historyAnswer(results: readonly BenchResult[], count: number): s
   const last = trend?.points.at(-1)
   const before = trend?.points.at(-2)
   if (latest === undefined || trend === null || last === undefined)
-    return count === 0 ? 'No saved runs' : `${counted(count, 'saved run')}, without figures for a trend`
+    return count === 0 ? 'No saved runs' : `${counted(count, 'saved run')}, without results for a trend`
   const [verb, text] = measure === P99 ? (['had a p99 of', latencyText] as const) : (['reached', rateText] as const)
   const isLast = results.every(({ startedAt }) => startedAt <= latest.startedAt)
   const start = `The latest ${isLast ? '' : 'complete '}run of ${configurationText(latest)} ${verb}`

@@ -29,7 +29,7 @@ export function accessDocument(report: AccessReport): Document {
   const { verdict, decidedBy, clients, stranger, znodes, certificates, files } = report
   const deciding = decidedBy.filter((question) => report[question]?.verdict === verdict)
   return [
-    paragraph(strong(LABELS[verdict]), `: ${deciding.join(', ') || 'these inputs answer no question'}`),
+    paragraph(strong(LABELS[verdict]), `: ${deciding.join(', ') || 'these inputs are not enough for any check'}`),
     clients && clientsPart(clients),
     stranger && strangerPart(stranger),
     znodes && znodesPart(znodes),
@@ -44,7 +44,7 @@ function part<Subject>(
   texts: Readonly<Record<'good' | 'bad', string>>,
   evidence: (shown: readonly Subject[]) => Document,
 ): Document {
-  const more = subjects.length > ROWS_MAX && `And ${grouped(subjects.length - ROWS_MAX)} more; --json has all.`
+  const more = subjects.length > ROWS_MAX && `And ${grouped(subjects.length - ROWS_MAX)} more; --json lists all.`
   return group(
     paragraph(strong(question), ` ${verdict === 'unknown' ? 'Unknown.' : texts[verdict]}`),
     indented(2, evidence(subjects.slice(0, ROWS_MAX)), list([more, ...gaps, ...notes])),

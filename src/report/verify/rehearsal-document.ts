@@ -12,10 +12,10 @@ import { outageText } from '../document/outage-text.ts'
 import { marked, strong, type Text } from '../document/text.ts'
 
 const BUILT_IN =
-  'This result holds only for the built-in engine. To rehearse for Apache ZooKeeper, use --engine apache.'
+  'This result applies only to the built-in engine. To rehearse for Apache ZooKeeper, use --engine apache.'
 
 const FOLLOW_PLAN =
-  'The result holds only for this order of steps. zktune diff with --output writes them as a checklist.'
+  'The result applies only to this order of steps. zktune diff with --output writes them as a checklist.'
 
 export function rehearsalHeadline({ verdict, reason }: Rehearsal): string {
   return `${verdict.toUpperCase()}: ${reason}`
@@ -42,7 +42,10 @@ export function rehearsalDocument(rehearsal: Rehearsal, { engine }: VerifyResult
     steps.length === 0 ? null : paragraph(outageText(rehearsal), ' ', FOLLOW_PLAN),
     acceptable.length === 0
       ? null
-      : commandAfter('If you have checked that these do you no harm, add:', `--ignore ${acceptable.join(',')}`),
+      : commandAfter(
+          'If you have checked that these are harmless in your case, add:',
+          `--ignore ${acceptable.join(',')}`,
+        ),
   ]
 }
 

@@ -43,11 +43,11 @@ export function countedProfile(workload: CountedWorkload, name: string): string 
 /** The properties of a workload that counters do not show. */
 function countedLimits({ hasSizes, silentServerCount }: CountedWorkload): readonly string[] {
   return [
-    'Counters do not tell the kind of a write, the spread of sizes, the requests in flight, or bursts. `zktune record` shows them.',
+    'Counters do not show the kind of a write, the spread of sizes, the requests in flight, or bursts. `zktune record` shows them.',
     ...(hasSizes ? [] : ['These servers do not count the bytes of reads, so each read has the mean size of a znode.']),
     ...(silentServerCount === 0
       ? []
-      : [`${counted(silentServerCount, 'server')} did not tell any counters, so requests to them are estimated.`]),
+      : [`${counted(silentServerCount, 'server')} did not report any counters, so requests to them are estimated.`]),
   ]
 }
 

@@ -148,7 +148,9 @@ function limitsOf(
   const ofLog = [
     ...('mix.get' in profile
       ? []
-      : ['A log has no reads. `zktune inspect` shows their share on a running server, and --reads adds them.']),
+      : [
+          'A transaction log does not record reads. `zktune inspect` shows their share on a running server, and --reads adds them.',
+        ]),
     'A log does not show how many requests a session has in flight; set inFlight if you know it.',
   ]
   return [

@@ -20,7 +20,7 @@ export async function certificateDates(
   views: readonly ServerView[],
 ): Promise<Answer<CertificateDate>> {
   if (!hasCertificates(reports, ask, views))
-    return unanswered('Name the TLS ports, with --tls-ca and --tls-cert. On a server, add --from with its zoo.cfg.')
+    return unanswered('Specify the TLS ports, with --tls-ca and --tls-cert. On a server, add --from with its zoo.cfg.')
   const shown = await shownCertificates(reports, ask)
   const stored = views
     .flatMap(storeDates)
@@ -39,8 +39,10 @@ export async function certificateDates(
         .map((name) => `${name} cannot be read here. Run this on the server, or use keytool -list -v.`),
     ],
     [
-      shown.length === 0 && 'A running server can still use an older certificate. Name its TLS port to see that one.',
-      stored.length === 0 && 'The certificates between servers are unseen. On a server, add --from with its zoo.cfg.',
+      shown.length === 0 &&
+        'A running server can still use an older certificate. Specify its TLS port to see that one.',
+      stored.length === 0 &&
+        'The certificates used between servers were not checked. On a server, add --from with its zoo.cfg.',
     ].filter((note) => note !== false),
   )
 }

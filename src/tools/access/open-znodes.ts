@@ -14,10 +14,10 @@ const CHANGES = Permission.all & ~Permission.read
 /** With the right to set the ACL, anyone can take all other rights. */
 const READS = Permission.read | Permission.admin
 const GAPS: Readonly<Record<Exclude<AclReading, 'whole'>, string>> = {
-  'no-snapshot': 'has no intact snapshot. Name the dataDir of another server.',
+  'no-snapshot': 'has no intact snapshot. Specify the dataDir of another server.',
   'no-log':
-    'comes without its log, so later changes are unseen. Name the zoo.cfg on a server, or dataDir and dataLogDir.',
-  'broken-log': 'has a damaged or incomplete log, so later changes are unseen. Check it with zktune fsck.',
+    'comes without its log, so later changes are not checked. Specify the zoo.cfg on a server, or dataDir and dataLogDir.',
+  'broken-log': 'has a damaged or incomplete log, so later changes are not checked. Check it with zktune fsck.',
 }
 
 interface Tally {

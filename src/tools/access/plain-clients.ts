@@ -5,7 +5,7 @@ import { answerOf, unanswered, type Answer, type PlainClient } from './access-an
 import { NO_SERVERS, otherPort, ownsAdminServer, silenceText, unnamedMembers } from './server-ports.ts'
 
 const NOTES = [
-  'A client that is not connected now is unseen.',
+  'The check cannot see a client that is not connected at the moment.',
   'Apache does not show logins. With audit.enable=true, its audit log names the user of each write.',
 ]
 const ONE_PORT = 'With client.portUnification, the list also has the clients that use TLS on that port.'
@@ -24,7 +24,7 @@ export async function plainClients(reports: readonly ServerReport[], ask: AskOpt
       clients.set(address, { address, sessions: sessions + 1, servers: [...new Set([...servers, server])] })
     }
   const unlisted = lists.flatMap(({ server, list }) => (list === null ? server : []))
-  const way = `${ask.tls === null ? 'Add' : 'Name the plain ports, and add'} cons to 4lw.commands.whitelist, or name the AdminServer with --admin-port.`
+  const way = `${ask.tls === null ? 'Add' : 'Specify the plain ports, and add'} cons to 4lw.commands.whitelist, or specify the AdminServer with --admin-port.`
   const gaps = [
     ...reports.filter(({ silence }) => silence !== null).map(silenceText),
     ...(unlisted.length === 0

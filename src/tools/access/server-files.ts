@@ -32,7 +32,8 @@ export async function checkFiles(
   if (views.length === 0) return unanswered('Run this on a server, and add --from with its zoo.cfg.')
   if (views.some(({ files }) => files.container !== undefined))
     return unanswered('The paths are those of a container. Run this inside of it, with its zoo.cfg.')
-  if (!views.some(usesFiles)) return unanswered('The configuration uses neither TLS nor SASL. Name the one that does.')
+  if (!views.some(usesFiles))
+    return unanswered('The configuration uses neither TLS nor SASL. Specify the one that does.')
   const parts: Evidence[] = []
   for (const view of views) parts.push(await storeEvidence(view, machine), jaasEvidence(view, namedJaas))
   const files = parts.flatMap(({ subjects }) => subjects)

@@ -57,5 +57,5 @@ export function silenceText({ endpoint, notes, isTlsFailure }: ServerReport): st
 export function unnamedMembers(reports: readonly ServerReport[]): readonly string[] {
   const count = Math.max(...reports.map(({ members }) => members.filter((line) => line.startsWith('server.')).length))
   const asked = new Set(reports.map(({ id, endpoint }) => id ?? endpoint)).size
-  return count > asked ? [`The ensemble has ${count} servers, and --from names ${asked}. Name all of them.`] : []
+  return count > asked ? [`The ensemble has ${count} servers, and --from names ${asked}. Specify all of them.`] : []
 }

@@ -76,15 +76,15 @@ function gapsOf(server: TriedServer): readonly string[] {
   const { endpoint, host } = report
   const undecided = ports.filter(({ outcome }) => outcome === 'unknown').map(gapText)
   if (undecided.length > 0 || needsLogin(server) || ports.some(getsIn)) return undecided
-  if (report.silence !== null) return [`${endpoint} did not tell zktune its other ports. ${report.notes[0]}`]
+  if (report.silence !== null) return [`${endpoint} did not report its other ports. ${report.notes[0]}`]
   if (other.kind === 'unreported')
     return [
-      `${endpoint} can also have a plain port. Add conf to 4lw.commands.whitelist, or name the AdminServer with --admin-port.`,
+      `${endpoint} can also have a plain port. Add conf to 4lw.commands.whitelist, or specify the AdminServer with --admin-port.`,
     ]
   if (other.kind === 'elsewhere') return [`${endpoint} also has port ${other.port}. Ask it without a forward.`]
   if (other.kind !== 'open' || other.isLocal || !ports.some(({ outcome }) => outcome === 'closed')) return []
   return [
-    `${endpoint} also has port ${other.endpoint.port}, on another address than ${host}. Name that address in --from. If it is 127.0.0.1, add --from with the configuration of the server.`,
+    `${endpoint} also has port ${other.endpoint.port}, on another address than ${host}. Specify that address in --from. If it is 127.0.0.1, add --from with the configuration of the server.`,
   ]
 }
 
@@ -152,7 +152,7 @@ function outcomeOf(
 }
 
 function gapText({ endpoint, attempt }: Tried): string {
-  return `${endpoint}: ${attemptText(attempt)}. That is no refusal. Check that the server serves, and add --tls-ca and --tls-cert for a TLS port.`
+  return `${endpoint}: ${attemptText(attempt)}. That does not show that the server refuses the client. Check that the server serves, and add --tls-ca and --tls-cert for a TLS port.`
 }
 
 function attemptText(attempt: Attempt): string {

@@ -99,7 +99,7 @@ function withBug(finding: Finding, traced: TracedBug): Finding {
   return {
     ...finding,
     bugs: [...(finding.bugs ?? []), bug.id],
-    cause: `${finding.cause} ${isSure ? 'The log has the trace of' : 'The reason may be'} the known bug ${bug.id}: ${bug.title} ${releaseSentence(traced)}`,
+    cause: `${finding.cause} ${isSure ? 'The log shows signs of' : 'The reason may be'} the known bug ${bug.id}: ${bug.title} ${releaseSentence(traced)}`,
     fix: [...finding.fix, upgradeStep(traced)],
   }
 }
@@ -108,7 +108,7 @@ function releaseSentence({ bug, release }: TracedBug): string {
   if (release !== null)
     return `${bug.side === 'server' ? 'ZooKeeper' : 'The client library'} ${versionText(release)} has this bug.`
   const fixed = bug.fixed.length === 0 ? 'no release has a fix' : `it is fixed in ${listText(bug.fixed, Infinity)}`
-  return `The inputs do not tell the exact release. The bug is known from ${bug.since[0]} on, and ${fixed}.`
+  return `The inputs do not show the exact release. The bug is known from ${bug.since[0]} on, and ${fixed}.`
 }
 
 function stepsOf(traced: TracedBug): readonly Fix[] {
@@ -117,7 +117,7 @@ function stepsOf(traced: TracedBug): readonly Fix[] {
 }
 
 function upgradeStep({ bug, release }: TracedBug): Fix {
-  const details = `zktune explain ${bug.id} has the details.`
+  const details = `zktune explain ${bug.id} gives the details.`
   if (bug.fixed.length === 0) return step(`No release fixes ${bug.id}. ${details}`)
   const nearest = ALL_RELEASES.find(
     (each) => release !== null && isOlder(release, each) && affects(bug, each) === false,

@@ -40,7 +40,7 @@ export function checkedAnswers(all: Inputs): { readonly inputs: Inputs; readonly
       ),
       ...connections.flatMap(({ file, unlistedPort }) =>
         unlistedPort
-          ? `${file} also has the client port ${unlistedPort}, whose connections were not read. Name that port in another run, or the AdminServer with --admin-port.`
+          ? `${file} also has the client port ${unlistedPort}, whose connections were not read. Specify that port in another run, or the AdminServer with --admin-port.`
           : [],
       ),
     ],

@@ -37,7 +37,7 @@ export function courseOf(evidence: EvidenceSet, finding: Signs): Course {
   // A restart loop causes the other outages.
   const rank = kind === 'restart-loop' ? -1 : IMPACTS.indexOf(impact)
   if (isCounted)
-    return { impact, isOver, sentences: ['The counter does not tell when, so this may be over.'], rank: rank + 0.5 }
+    return { impact, isOver, sentences: ['The counter does not show when, so this may be over.'], rank: rank + 0.5 }
   const restarts = restartsAfter(evidence, finding)
   if (restarts.length === 0) return { impact, isOver, sentences: [], rank }
   const serves = restarts.every((start) => evidence.next(start, 'elected', 'serving') !== undefined)

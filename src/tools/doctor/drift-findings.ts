@@ -46,7 +46,7 @@ export function driftFindings({ answers, deployments, cluster }: Inputs, notes: 
       cause:
         'A rollout has not reached all servers, or they have different files. The behaviour then depends on the server of a client, or on the leader.',
       steps: [
-        'Unless the difference is intended, complete the rollout. zktune explain SETTING has the steps for a setting.',
+        'Unless the difference is intended, complete the rollout. zktune explain SETTING lists the steps for a setting.',
       ],
     }),
   ]

@@ -16,7 +16,7 @@ import { ABSENCE_EFFECTS } from './rule.ts'
 
 const ENFORCEMENTS = new Map(RULE_TEXTS.map(({ id, enforcement }) => [id as string, enforcement]))
 const MORE_IN_FSCK =
-  'zktune fsck has the other findings, and the repair for an ensemble in which no server has intact data.'
+  'zktune fsck lists the other findings, and the repair for an ensemble in which no server has intact data.'
 const START_TEXTS: Partial<Record<DataReport['start'], string>> = {
   refused: 'The server cannot load these files.',
   partial: 'A server would start without some transactions.',

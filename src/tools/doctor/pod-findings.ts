@@ -34,7 +34,7 @@ export function withDownPods(
         evidence: down.map(({ name }) => ({ file: name, line: null, time: null, text: 'not ready', count: 1 })),
       }),
       title: down.length === 1 ? `The server in ${names} is down` : `The servers in ${names} are down`,
-      happened: `The ensemble has ${podCount - down.length} of its ${podCount} pods left${hasMajority ? '' : ', which is no majority'}.`,
+      happened: `The ensemble has ${podCount - down.length} of its ${podCount} pods left${hasMajority ? '' : ', which is not a majority'}.`,
       cause: down.map(({ state }) => state).join(' '),
       fix: steps.map((step) => fixOf(step, { kind: 'rolling' })),
     },

@@ -55,12 +55,12 @@ export function findData(
   const found = server === null ? own : own.map((each) => withServer(each, server, dataLogDir !== null))
   if (found.length === 0) {
     const what = 'there is no ZooKeeper data in this folder (version-2 or zktune-1)'
-    throw notFound(path, what, 'Name the dataDir of the server, or its zoo.cfg.')
+    throw notFound(path, what, 'Specify the dataDir of the server, or its zoo.cfg.')
   }
   if (dataLogDir === null) return found
   const [only, ...others] = found
   if (only === undefined || others.length > 0)
-    throw notFound(path, `the folder has the data of ${found.length} servers`, 'Name the dataDir of one server.')
+    throw notFound(path, `the folder has the data of ${found.length} servers`, 'Specify the dataDir of one server.')
   const logFolder = logFolderIn(dataLogDir, only.format)
   return [
     isSameFolder(logFolder, only.folder)
@@ -112,7 +112,7 @@ function ofConfiguration(file: string): readonly DataFolders[] {
   const servers = serversIn(file)
   const found = servers.flatMap((server) => foldersOf(server) ?? [])
   if (found.length === 0 && servers.some(({ container }) => container !== undefined)) {
-    const mend = `Name the folder of its volume, and add ${commandLine('--config', [file])}.`
+    const mend = `Specify the folder of its volume, and add ${commandLine('--config', [file])}.`
     throw notFound(file, 'the data of the container is not in a folder that the file names', mend)
   }
   return found.filter(({ folder }, index) => found.findIndex((other) => other.folder === folder) === index)
@@ -122,7 +122,7 @@ function serversIn(file: string): readonly DeployedServer[] {
   const other = notFound(
     file,
     'this is neither a data file nor a zoo.cfg with a dataDir',
-    'Name the dataDir of the server.',
+    'Specify the dataDir of the server.',
   )
   try {
     const servers = everyServer(file, new UserFiles())
@@ -208,7 +208,11 @@ function logFolderIn(dataLogDir: string, format: DataFolders['format']): string 
   if (existsSync(inside)) return resolve(inside)
   if (existsSync(dataLogDir) && readdirSync(dataLogDir).some((file) => STATE_FILE.test(file)))
     return resolve(dataLogDir)
-  throw notFound(dataLogDir, `there is no folder ${name} with a transaction log`, 'Name the dataLogDir of the server.')
+  throw notFound(
+    dataLogDir,
+    `there is no folder ${name} with a transaction log`,
+    'Specify the dataLogDir of the server.',
+  )
 }
 
 function notFound(where: string, what: string, mend: string): ZktuneError {

@@ -71,7 +71,7 @@ export function clusterFiles(cluster: ClusterReading, folder: string): ClusterFi
       deployment: null,
       files: [],
       managed: owned,
-      notes: [`Not read: the configuration. Reason: ${why}. Fix: Name a copy of zoo.cfg.`],
+      notes: [`Not read: the configuration. Reason: ${why}. Fix: Specify a copy of zoo.cfg.`],
     }
   }
   const { pod, files, deployment } = copy
@@ -84,12 +84,12 @@ export function clusterFiles(cluster: ClusterReading, folder: string): ClusterFi
     }),
     notes: [
       ...notes,
-      `The advice rests on the zoo.cfg and the JVM options that run in ${pod.name}. Do not install the copies.`,
+      `The advice is based on the zoo.cfg and the JVM options that run in ${pod.name}. Do not install the copies.`,
     ],
   }
 }
 
-/** @returns none if the manifest does not tell the settings */
+/** @returns none if the manifest does not show the settings */
 export function serversInManifest({ manifest }: Pick<ClusterReading, 'manifest'>): readonly DeployedServer[] {
   return (
     deploymentOf(manifest === null ? [] : [{ file: `${NO_FOLDER}/manifest.yaml`, text: manifest }], [])?.servers ?? []

@@ -10,19 +10,19 @@ const FREE_SHARE_MIN = 0.2
 const PARTS: Readonly<Record<Gap['part'], { readonly name: string; readonly fix: string }>> = {
   objects: {
     name: 'some objects',
-    fix: 'Use the Role in docs/reference/inputs.md#kubernetes, or name a saved manifest.',
+    fix: 'Use the Role in docs/reference/inputs.md#kubernetes, or specify a saved manifest.',
   },
   zones: { name: 'the zones', fix: 'Use a ClusterRole that may get nodes.' },
-  log: { name: 'the log', fix: 'Check that kubectl logs works, or name a saved log.' },
-  'previous log': { name: 'the previous log', fix: 'Name a copy from your log store.' },
+  log: { name: 'the log', fix: 'Check that kubectl logs works, or specify a saved log.' },
+  'previous log': { name: 'the previous log', fix: 'Specify a copy from your log store.' },
   inside: {
     name: 'throttling, free space and the settings in use',
-    fix: 'Allow pods/exec for an image with sh, or name copies of cpu.stat and zoo.cfg.',
+    fix: 'Allow pods/exec for an image with sh, or specify copies of cpu.stat and zoo.cfg.',
   },
   settings: { name: 'the settings in use', fix: 'If they differ from the manifest, name a copy of zoo.cfg.' },
   answers: {
     name: 'load, latency and role',
-    fix: 'Check that kubectl port-forward works, or name the saved output of mntr.',
+    fix: 'Check that kubectl port-forward works, or specify the saved output of mntr.',
   },
 }
 
@@ -73,7 +73,7 @@ function budgetNotes({ pods, objects }: ClusterReading): readonly string[] {
     .filter(({ status }) => 2 * (status?.desiredHealthy ?? Infinity) <= pods.length)
     .map(
       ({ metadata, status }) =>
-        `The disruption budget ${metadata.name} keeps only ${status?.desiredHealthy} of ${pods.length} pods during a drain, which is no majority.`,
+        `The disruption budget ${metadata.name} keeps only ${status?.desiredHealthy} of ${pods.length} pods during a drain, which is not a majority.`,
     )
 }
 

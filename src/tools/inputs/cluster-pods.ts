@@ -52,7 +52,7 @@ function stepFor(pod: ReadPod, { address, pods }: ClusterReading): string {
     const blocker = pods.slice(0, pods.indexOf(pod)).find((each) => each.set === set && each.status?.ready !== true)
     return blocker !== undefined && set?.spec.podManagementPolicy !== 'Parallel'
       ? `Kubernetes creates further pods only when ${blocker.name} is ready. If that needs a quorum, the StatefulSet needs podManagementPolicy Parallel.`
-      : `Remove what keeps the StatefulSet from creating ${name}. Its events tell: ${kubectl('describe statefulset', set?.metadata.name ?? '')}`
+      : `Remove what keeps the StatefulSet from creating ${name}. Its events show the reason: ${kubectl('describe statefulset', set?.metadata.name ?? '')}`
   }
   if (unscheduled(pod) !== undefined)
     return `No node can take ${name}. Provide the node or the volume that the scheduler asks for: ${describe}`

@@ -50,7 +50,7 @@ export async function readDataFiles(
       else if (isChecked) sizes.push(...(await measureData(file, onFile, place.dataLogDir)))
       else if (snapshots.includes(file)) sizes.push(...(await measureData(file, onFile, logsOnly[0] ?? null)))
       if (isWhole) folders.push(place)
-      const half = `it has no ${logsOnly.includes(file) ? 'snapshot' : 'transaction log'}, so it was not checked for damage. Name dataDir and dataLogDir together, or run zktune fsck`
+      const half = `it has no ${logsOnly.includes(file) ? 'snapshot' : 'transaction log'}, so it was not checked for damage. Specify dataDir and dataLogDir together, or run zktune fsck`
       const unread = snapshots.includes(file) ? sizes.at(-1)?.unread[0]?.what : undefined
       inputs.push({ file, kind: 'data', problem: unread ?? (isChecked && isHalf ? half : null) })
     } catch (error) {

@@ -192,7 +192,7 @@ function filesAt(paths: readonly string[], all: Inputs): ReadonlyMap<string, Fou
     throw new ZktuneError('BadConfigValue', {
       where: dirname(path),
       what: `more than ${FILES_MAX} files`,
-      mend: 'Name the folders with the logs. Join saved answers into one file for each server.',
+      mend: 'Specify the folders with the logs. Join saved answers into one file for each server.',
     })
   }
   for (const path of paths) {
@@ -258,7 +258,7 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
     return void all.inputs.push({
       file,
       kind: 'unknown',
-      problem: 'it has saved figures of production, for --from and diff',
+      problem: 'it contains saved production metrics, for --from and diff',
     })
   }
   const readings = fileAnswers.end()
@@ -315,7 +315,7 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
   if (answers.length > 0) return void all.inputs.push({ file, kind: 'metrics', problem })
   const reason =
     refusal === 'no' || !isNamed || LOG_NAME.test(file)
-      ? 'it is no log, configuration or metrics of ZooKeeper'
+      ? 'it is not a ZooKeeper log, configuration or metrics file'
       : refusal
   const why = start.trim() === '' ? IS_EMPTY : reason
   if (isOnlyAnswers)

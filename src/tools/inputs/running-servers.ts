@@ -140,7 +140,7 @@ function inputOf(report: ServerReport): DiagnosedInput {
     return { file: endpoint, kind: 'running server', problem: tlsProblem(report), isUnanswered: true }
   const lacksMetrics = silence === null && counters === null
   const problem =
-    'it allows only srvr. Add mntr to 4lw.commands.whitelist, or name --admin-port, to have syncs, pauses and followers checked'
+    'it allows only srvr. Add mntr to 4lw.commands.whitelist, or specify --admin-port, to have syncs, pauses and followers checked'
   return { file: endpoint, kind: 'running server', problem: lacksMetrics ? problem : null }
 }
 

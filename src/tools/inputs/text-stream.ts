@@ -95,7 +95,7 @@ async function decoded(input: Bytes, layers: number): Promise<Bytes> {
   const isBinary = /[^\0]\0.*[^\0]\0/s.test(start)
   if (!isBinary) return all
   await all.return(undefined)
-  throw new Unreadable(BINARIES.find(([magic, at]) => start.startsWith(magic, at))?.[2] ?? 'it is no text')
+  throw new Unreadable(BINARIES.find(([magic, at]) => start.startsWith(magic, at))?.[2] ?? 'it is not a text file')
 }
 
 async function peeked(input: Bytes): Promise<{ readonly head: Buffer; readonly all: AsyncGenerator<Buffer> }> {

@@ -57,7 +57,11 @@ export async function learnWorkload(options: LearnOptions): Promise<Learned> {
   const [folders, ...others] = findData(options.path, options.dataLogDir)
   if (folders === undefined || others.length > 0) {
     const what = `the folder has the data of ${others.length + 1} servers`
-    throw nothingIn(options.path, what, 'Name the dataDir of one server. All servers of an ensemble have the same log.')
+    throw nothingIn(
+      options.path,
+      what,
+      'Specify the dataDir of one server. All servers of an ensemble have the same log.',
+    )
   }
   try {
     return await learnFrom(folders, options)
@@ -97,7 +101,7 @@ async function learnFrom(
   })
   if (workload === null) {
     await trace?.end(null)
-    const mend = 'Name a server that clients have written to. A separate transaction log needs --data-log-dir.'
+    const mend = 'Specify a server that clients have written to. A separate transaction log needs --data-log-dir.'
     throw nothingIn(logFolder, 'the transaction log has no writes of clients', mend)
   }
   if (trace !== null) {

@@ -51,7 +51,7 @@ interface ReadProduction {
 
 const NAMED_MAX = 8
 const FROM_FIX =
-  'Name a data folder, a snapshot, saved mntr or Prometheus output, a log, a file of zktune inspect --save, or host:port.'
+  'Specify a data folder, a snapshot, saved mntr or Prometheus output, a log, a file of zktune inspect --save, or host:port.'
 
 /** @throws ZktuneError or InvalidInput for an input that is damaged, unreadable, or says nothing about production */
 export async function readProductionFiles(
@@ -88,7 +88,7 @@ export async function readProductionFiles(
     ofAnswers.facts,
   ])
   if (isEmpty(facts) && options.mayBeEmpty !== true) {
-    const what = 'there is no figure about the data, the clients or the load of a server in it'
+    const what = 'it contains no metrics on the data, the clients or the load of a server'
     throw new ZktuneError('BadConfigValue', { where: paths.map(nameOf).join(', ') || '--from', what, mend: FROM_FIX })
   }
   const silent = ofLogs.filter((each) => isEmpty(each.facts) && !answers.includes(each.file))
@@ -108,7 +108,7 @@ export async function readProductionFiles(
       ...ofAnswers.notes,
       ...answers.flatMap((file) => defects.noteOf(file) ?? []),
       ...skippedNote(texts),
-      ...(silent.length === 0 ? [] : [`There is no figure about a server in ${filesText(silent)}.`]),
+      ...(silent.length === 0 ? [] : [`There are no server metrics in ${filesText(silent)}.`]),
     ],
   }
 }
@@ -141,7 +141,7 @@ function problemOf(
   const ownData = data.filter(isWithin)
   const locked = own.find(({ file, kind }) => kind === 'unknown' && isLocked(file))
   if (locked !== undefined) {
-    const mend = 'Run zktune as a user who may read it, or name only the readable files.'
+    const mend = 'Run zktune as a user who may read it, or specify only the readable files.'
     return { code: 'DiskFailed', where: locked.file, what: locked.problem ?? '', mend }
   }
   const broken =
@@ -149,7 +149,7 @@ function problemOf(
     own.find(({ file, kind, problem }) => problem !== null && (kind !== 'unknown' || file === where))
   if (broken !== undefined) {
     const ofText = broken.kind === 'unknown' ? FROM_FIX : 'Save it again.'
-    const mend = ownData.includes(broken) ? 'Name a data folder or a snapshot that you may read.' : ofText
+    const mend = ownData.includes(broken) ? 'Specify a data folder or a snapshot that you may read.' : ofText
     return { code: 'BadConfigValue', where: broken.file, what: broken.problem ?? '', mend }
   }
   if (own.length === 0 || ownData.length > 0) return null
@@ -159,7 +159,7 @@ function problemOf(
     const what = `no file in it can be used; ${own[0]?.file ?? ''}: ${own[0]?.problem ?? ''}`
     return { code: 'BadConfigValue', where, what, mend: FROM_FIX }
   }
-  const what = 'this is a configuration, and --from takes what the servers hold and do'
+  const what = 'this is a configuration, but --from expects data, logs or metrics of the servers'
   return { code: 'UsageConflict', where: configuration.file, what, mend: configurationFix(configuration.file) }
 }
 

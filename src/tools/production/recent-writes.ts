@@ -82,6 +82,6 @@ function damagedLog(where: string, place: string): ZktuneError {
   return new ZktuneError('DamagedFile', {
     where,
     what: `the transaction log is damaged ${place}`,
-    mend: 'Name only a snapshot with --from, or the folder of another server. zktune fsck describes the damage.',
+    mend: 'Specify only a snapshot with --from, or the folder of another server. zktune fsck describes the damage.',
   })
 }

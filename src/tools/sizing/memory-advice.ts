@@ -67,7 +67,7 @@ export function heapAdvice(input: AdviceInput): Advice {
   if (!isHeapFarTooLarge(today * MIB, calculated * MIB) && !(isAboveMemory && calculated < today))
     return { size: { ...size, verdict: 'enough' } }
   if (!isAboveMemory && production.latency?.pauses.some(hasLongPauses) === true) {
-    const why = `${size.why} The heap stays, because the GC log has long pauses, and a smaller heap is collected more often.`
+    const why = `${size.why} The heap is left unchanged, because the GC log has long pauses, and a smaller heap is collected more often.`
     return { size: { ...size, verdict: 'enough', why } }
   }
   const changes = [...heapChange(input, calculated), ...memoryChange(input, calculated)]

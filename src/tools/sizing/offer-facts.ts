@@ -28,7 +28,7 @@ export function offerFacts({ name, gain, changes }: NonNullable<Advice['offer']>
         isDiskUseKnown(production) &&
         (keptBytesOn(key, production, today) ?? 0) > (today.values[key] ?? Infinity) * GIB
       if (!isFull(VOLUME_KEY) && !isFull(LOG_VOLUME_KEY)) return {}
-      return { answer: 'The volume is full before the next purge. The cost: older files go earlier.' }
+      return { answer: 'The volume is full before the next purge. The cost: older files are deleted sooner.' }
     }
     case 'smaller-volume':
     case 'smaller-log-volume':
@@ -52,7 +52,7 @@ export function withoutGuessedChange(advice: Advice, { lacks, helps }: SizeEvide
   )
   if (!isGuessed) return advice
   const name = sizeOfferNames(size.key).larger
-  const question = `Does that assumption hold? ${helps ?? ''}`.trim()
+  const question = `Is that assumption correct? ${helps ?? ''}`.trim()
   const gain = `The ${sizeName(size.key)} is too small for the assumed size of your data.`
   return { size, offer: { ...offerOf(name, [change], gain, question), losses: [] } }
 }

@@ -1,7 +1,8 @@
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { sizeText } from '../../base/text/numbers.ts'
-import { fullSyncMsIn, treeIn } from '../../advice/sizing/demand.ts'
+import { diskDemand, fullSyncMsIn, treeIn } from '../../advice/sizing/demand.ts'
+import { PURGE_HOURS } from '../../advice/sizing/disk.ts'
 import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../advice/sizing/provision.ts'
 import { keptBytesOn } from '../../advice/sizing/room.ts'
 import type { Sizing } from './sizing.ts'
@@ -15,8 +16,13 @@ export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommend
       return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs headroom beside it.${isUnseen ? ' Keep a larger heap.' : ` The cost: the process takes up to ${sizeText(MIB * ((recommended.values[key] ?? 0) - (today ?? 0)))} more memory.`}`
     case 'container.memoryMiB':
       return 'The JVM needs memory beside its heap. The memory request rises too, so each node needs that much memory.'
-    case 'autopurge.purgeInterval':
-      return 'Without a purge, snapshots and logs fill the disk. The cost: older files are deleted.'
+    case 'autopurge.purgeInterval': {
+      const need =
+        recommended.values[key] === PURGE_HOURS.busy
+          ? `Snapshots and logs grow by ${sizeText(diskDemand(production, recommended).dailyBytes)} a day, too fast for a daily purge.`
+          : 'Without a purge, snapshots and logs fill the disk.'
+      return `${need} The cost: older files are deleted.`
+    }
     case VOLUME_KEY:
     case LOG_VOLUME_KEY:
       if (treeIn(production) === null) return 'Even a small tree needs this much space.'

@@ -284,7 +284,7 @@ export function missingDemand(production: Production): readonly string[] {
 }
 
 export const UNSEEN_SETTINGS =
-  'zktune has not seen your settings. Name your zoo.cfg, Compose or Kubernetes file to get a diff.'
+  'zktune has not seen your settings. Specify your zoo.cfg, Compose or Kubernetes file to get a diff.'
 
 function notesOn(production: Production, provision: Provision): readonly string[] {
   const { values, hasFiles, hasWatchBitmaps } = provision

@@ -55,7 +55,7 @@ export function writeHistory(file: string, { run, history }: SavedHistory): void
     yield* batchesOf('znode', trees?.znodes ?? [])
     yield* batchesOf('end', [{}])
   }
-  writeOutputFile(file, lines(), { makesFolders: true, mend: 'Name another file with --save-history.' })
+  writeOutputFile(file, lines(), { makesFolders: true, mend: 'Specify another file with --save-history.' })
 }
 
 function* batchesOf(line: string, records: readonly object[]): Iterable<string> {
@@ -178,7 +178,7 @@ class HistoryReader {
     this.#first = fields as unknown as RunLine
   }
 
-  #refuse(what: string, mend = 'Name a complete file that zktune verify has written.'): never {
+  #refuse(what: string, mend = 'Specify a complete file that zktune verify has written.'): never {
     throw new ZktuneError('BadConfigValue', { where: `${this.#file}:${Math.max(1, this.#number)}`, what, mend })
   }
 }

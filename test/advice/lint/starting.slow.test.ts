@@ -45,9 +45,9 @@ describe('a shell file', () => {
   })
 
   test.each([
-    ['-Xmx2g None -Da', /JVMFLAGS puts a word .* that is no option of Java: None$/],
+    ['-Xmx2g None -Da', /JVMFLAGS puts a word .* that is not a Java option: None$/],
     ['-Xmx2g # -Xmx4g', /: #$/],
-    ['-Dzookeeper.ssl.keyStore.password=two words', /no option of Java$/],
+    ['-Dzookeeper.ssl.keyStore.password=two words', /not a Java option$/],
     ['--add-opens java.base/java.lang=ALL-UNNAMED @more', null],
     ['$UNKNOWN word', null],
   ])('has a word that Java takes for its main class, or not: %s', (options, pattern) => {

@@ -116,7 +116,7 @@ test('saves the counted reads and writes as a workload', async () => {
     const file = join(folder, 'orders.ini')
     const { code, stdout, stderr } = await zktune('inspect', ...connect, '--save-workload', file, '--duration', '1s')
     expect([code, stderr]).toEqual([0, expect.not.stringContaining('Fix')])
-    expect(stdout).toContain('Counters do not tell the kind of a write')
+    expect(stdout).toContain('Counters do not show the kind of a write')
     expect(stdout).toContain(
       `Next: zktune bench --engine apache --from ${connect.slice(1).join(' ')} --workload ${file}\n`,
     )

@@ -353,7 +353,7 @@ test('--fix moves a comment as written, and says why it leaves the one after dat
   const { stdout, stderr } = await zktune('lint', file, '--fix')
   expect(readFileSync(`${file}.fixed`, 'latin1')).toBe(text.replace('clientPort', `${comment}\nclientPort`))
   expect(stderr).toContain('+# ...')
-  expect(stderr).toContain(`Not fixed: ${file}:1 [comment-in-value] needs steps`)
+  expect(stderr).toContain(`Not fixed: ${file}:1 [comment-in-value] needs extra steps`)
   expect(stdout).toMatch(/1\. Stop the server\.\s+2\. If the folder "\/zktune\/data # <comment\s+of\s+dataDir>" exists/)
 })
 
@@ -376,7 +376,7 @@ test.each([
   ['skipACL=yes\n', 'Broken: this configuration does not work as written, or is not safe.'],
   ['flushDelay=100\n', 'Lint found no error, but 1 warning needs attention.'],
   ['flushDelay=100\nadmin.enableServer=true\n', 'Lint found no error, but 2 of 3 warnings need attention.'],
-  ['dynamicConfigFile=/zktune/absent\n', 'Lint found nothing broken in the values that it knows.'],
+  ['dynamicConfigFile=/zktune/absent\n', 'Lint found nothing broken in the values that it could determine.'],
 ])('opens with a verdict for %j', async (line, verdict) => {
   expect(firstSentence((await zktune('lint', put('zoo.cfg', CLEAN + line))).stdout)).toEqual(verdict)
 })

@@ -157,7 +157,7 @@ test('the commands are left to the user of an operator, and of one StatefulSet f
       'a/zk.yaml': shape(manifestOf('app')),
       'b/zk.yaml': shape(manifestOf('app', LARGER)),
     })
-    expect(read()).toMatch(/are yours.*--can-stop/s)
+    expect(read()).toMatch(/Use your own commands.*--can-stop/s)
     expect(read()).not.toMatch(/kubectl (?!diff)/)
     if (shape === split)
       expect(

@@ -124,7 +124,7 @@ describe('diff with a recommendation', () => {
     const text = (await zktune('diff', folder, '--from', ...(await servers(15, 15, 15)))).stdout.replaceAll(/\s+/g, ' ')
     expect(text).toContain('Changes on 3 servers: 2 not visible.')
     expect(text).toContain('Only the AdminServer of each server reports snapCount;')
-    expect(text).toContain('do not tell: autopurge.purgeInterval.')
+    expect(text).toContain('do not report them: autopurge.purgeInterval.')
     expect(text).toContain('no predictions')
   })
 

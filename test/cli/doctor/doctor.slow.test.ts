@@ -14,7 +14,7 @@ test('exits with 0 and says what it checked for a healthy server', async () => {
     folderWith({ 'zk.log': started(0, 1, 'LEADING'), 'notes.txt': 'hello' }),
   )
   expect(code).toBe(0)
-  expect(stdout).toMatch(/^No problem found\.[^]*notes\.txt: not\s+read[^]*Checked: disk[^]*cannot show/)
+  expect(stdout).toMatch(/^No problem found\.[^]*notes\.txt: not\s+read[^]*Checked: disk[^]*Could not be checked/)
 })
 
 test('exits with 1 for trouble, and its JSON follows the schema', async () => {
@@ -41,7 +41,7 @@ test('exits with 4 for an error that it does not know, and shows it', async () =
 test('does not call an ensemble healthy when it has read nothing', async () => {
   const { code, stderr } = await zktune('doctor', join(folderWith({ 'notes.txt': 'hello' }), 'notes.txt'))
   expect(code).toBe(2)
-  expect(stderr).toContain('notes.txt: it is no log')
+  expect(stderr).toContain('notes.txt: it is not a ZooKeeper log')
 })
 
 test('--output writes the file with one more line, keeps its mode, and has the secret in no report', async () => {

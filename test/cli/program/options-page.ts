@@ -4,7 +4,7 @@ import { programForTest, zktune } from '../zktune.ts'
 
 const INTRODUCTION = `# Options and exit codes
 
-Each option stands once: under its command, or under [shared options](#shared-options) if several commands have it.
+Each option is listed once: under its command, or under [shared options](#shared-options) if several commands have it.
 \`zktune COMMAND --help-all\` prints all options of one command.
 
 `
@@ -22,7 +22,7 @@ const GENERAL = `
 | 99 | a \`--threshold\` failed |
 | 130 | interrupted by Ctrl-C |
 
-The section of a command adds what its codes mean there.
+The section of each command says what these codes mean for that command.
 
 ## Values
 

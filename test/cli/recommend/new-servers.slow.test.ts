@@ -125,7 +125,7 @@ test.each([
 test('names the written file in a folder that looks like a file, and has no values of today', async () => {
   const output = join(folderWith({}), 'new.cfg')
   const { stdout } = await zktune('recommend', '--quick', '--profile', 'small-cluster', '--output', output)
-  expect(stdout).toContain(`--output names a folder, so the files are in ${output}/\nWrote ${output}/zoo.cfg\nNext:`)
+  expect(stdout).toContain(`--output takes a folder, so the files are in ${output}/\nWrote ${output}/zoo.cfg\nNext:`)
   expect(readFileSync(join(output, 'RECOMMENDATION.md'), 'utf8')).not.toMatch(/today|unknown/i)
   expect(readFileSync(join(output, 'zoo.cfg'), 'utf8')).toMatch(/whitelist=.*mntr,conf[^]*^#metricsProvider/m)
 })

@@ -84,9 +84,7 @@ describe('java.env', () => {
     )
     expect(files.get('java.env')).toBe(JAVA_ENV.replace('3000000', '5'))
     expect(files.get('zoo.cfg')).not.toContain('jute')
-    expect(files.get('RECOMMENDATION.md')).toContain(
-      'Change maxBatchSize, jute.maxbuffer and autopurge.purgeInterval in zoo.cfg and java.env',
-    )
+    expect(files.get('RECOMMENDATION.md')).toContain('Make 2 more changes to zoo.cfg and java.env')
   })
 
   test('keeps a setting that the user has as an option there', () => {
@@ -161,7 +159,7 @@ test('a Compose file changes only in the lines of the changes', () => {
 
 test('a change that the format cannot take is listed to be made by hand', () => {
   const page = recommendFor({ 'compose.yaml': COMPOSE }, withSearched('size', '1', '3')).get('RECOMMENDATION.md')
-  expect(page).toContain('Not in the diff, and to be changed by hand: `size`.')
+  expect(page).toContain('The diff does not include these, so change them by hand: `size`.')
   expect(page).not.toContain('zktune verify')
 })
 
@@ -203,9 +201,9 @@ test('the page has the answer before the evidence, and side findings last', () =
   expect(titles.slice(0, 7)).toEqual([
     'Changes',
     'Conditions',
+    'Diff',
     'Rollout and rollback',
     'Next steps',
-    'Diff',
     'Stages',
     'Other candidates',
   ])

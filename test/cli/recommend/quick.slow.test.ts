@@ -51,7 +51,9 @@ const offersOf = ({ offers }: QuickRecommendation): readonly string[] => offers.
 
 test('warns of data in /tmp first, and does not recommend staying with too few voters', async () => {
   const { read } = await quick({ 'zoo.cfg': ['dataDir=/tmp/zookeeper', 'clientPort=2181'] }, 'zoo.cfg')
-  expect(read('RECOMMENDATION.md')).toMatch(/can lose data[^]*dataDir is \/tmp[^]*## Offers[^]*voters from 1 to 3/)
+  expect(read('RECOMMENDATION.md')).toMatch(
+    /can lose data[^]*dataDir is \/tmp[^]*## Optional changes[^]*voters from 1 to 3/,
+  )
 })
 
 test('raises a heap of 128 MiB for a tree of 123 MiB, in the file that sets it', async () => {

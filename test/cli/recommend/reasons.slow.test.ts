@@ -27,6 +27,39 @@ test.each([1, 5])('counts %i server lines of a template, and asks about the purg
   expect(page).not.toMatch(/assumes 3|Also check/)
 })
 
-test('the headline counts the changes that the written file lacks', async () => {
-  expect(await pageFor('zoo.cfg', ['maxClientCnxn=300'])).toContain('Make 2 changes to zoo.cfg (1 needs --accept)')
+const ENSEMBLE = ['initLimit=10', 'syncLimit=5', ...members(3, 'zkN.invalid')]
+const PURGE = 'autopurge.purgeInterval=24'
+
+test.each([
+  [[], 'Turn on autopurge in zoo.cfg: old snapshots will fill the disk'],
+  [
+    ['maxClientCnxn=300'],
+    'Turn on autopurge: old snapshots will fill the disk. Make 1 more change to zoo.cfg (needs --accept)',
+  ],
+  [
+    [PURGE, 'maxClientCnxn=300'],
+    'Replace maxClientCnxn with maxClientCnxns in zoo.cfg (needs --accept): ZooKeeper ignores a setting that it does not know',
+  ],
+  [
+    ['forceSync=no'],
+    'This configuration can lose data. Remove forceSync (needs --accept): a power failure can lose acknowledged writes. Make 1 more change to zoo.cfg. Old snapshots pile up on the disk',
+  ],
+])('the headline for %j has the most important change with its reason, and counts the others', async (lines, title) => {
+  expect((await pageFor('zoo.cfg', [...ENSEMBLE, ...lines])).split('\n')[0]).toBe(`# ${title}`)
+})
+
+test('the diff is on the first page', async () => {
+  const [first] = (await pageFor('zoo.cfg', [])).split('Appendix')
+  expect(first).toMatch(/^\+autopurge.purgeInterval=24$/m)
+})
+
+test('lint states the condition under which recommend purges every hour, and recommend shows that it is met', async () => {
+  const folder = folderWith({ 'zoo.cfg': ['tickTime=2000', 'dataDir=/srv/zk', 'clientPort=2181'] })
+  const textOf = async (...words: string[]): Promise<string> => (await zktune(...words)).stdout.replaceAll(/\s+/g, ' ')
+  const file = join(folder, 'zoo.cfg')
+  const load = ['--tree', '1000x1KiB', '--average-writes', '500']
+  expect(await textOf('lint', file)).toMatch(/purgeInterval=24.*Choose 1 hour instead if .* more than 10 GiB a day/)
+  expect(await textOf('recommend', file, '--quick', ...load, '--output', join(folder, 'out'))).toMatch(
+    /purgeInterval=1\b.*grow by \d\d(\.\d)? GiB a day, too fast for a daily purge/,
+  )
 })

@@ -89,7 +89,7 @@ const cut: Answer = (response) => {
 
 test.each<[string, Record<string, Answer>, string]>([
   ['a changed archive', { [PATH]: archiveOf(`${NAME}/lib/zookeeper-3.9.7.jar`) }, 'its SHA-512 begins with'],
-  ['a login page', { [`${PATH}.sha512`]: '<html>Log in</html>' }, 'no SHA-512 checksum'],
+  ['a login page', { [`${PATH}.sha512`]: '<html>Log in</html>' }, 'not a SHA-512 checksum'],
   ['an endless checksum', { [`${PATH}.sha512`]: 'a'.repeat(5_000) }, 'more than 4 KiB'],
   ['a broken connection', { [PATH]: cut }, 'the download failed'],
   ['an error of the server', { [PATH]: (response) => response.writeHead(503).end() }, 'HTTP status 503'],

@@ -118,15 +118,15 @@ test('diff sees the limit and the files of each pod, but trusts no file that is 
   const { folder, run, read } = await advised()
   const command = `diff ${folder}/advice k8s://shop/zk --exit-code`
   const { code, text } = await run(command)
-  expect(text).toContain('memory 1,408 MiB 384 MiB not arrived')
+  expect(text).toContain('memory 1,408 MiB 384 MiB not applied')
   expect(code).toBe(1)
   const hours = Number(/purgeInterval: "(\d+)"/.exec(read('advice/plan/values.yaml'))?.[1])
   const after = async (seconds: number): Promise<string> => {
     const inside = `${insideOf(hours)}\n@@mounted\n${STARTED_SECONDS + seconds}\n`
     return (await clusterOf(releaseOf({ memory: '1408Mi' }), { inside }).run(command)).text
   }
-  expect(await after(-2)).toMatch(/purgeInterval \d+ \d+ arrived.*1,408 MiB 1,408 MiB arrived/)
-  expect(await after(60)).toMatch(/purgeInterval \d+ cannot see.*1,408 MiB 1,408 MiB arrived/)
+  expect(await after(-2)).toMatch(/purgeInterval \d+ \d+ applied.*1,408 MiB 1,408 MiB applied/)
+  expect(await after(60)).toMatch(/purgeInterval \d+ not visible.*1,408 MiB 1,408 MiB applied/)
 })
 
 test('doctor writes the plan for its fix', async () => {

@@ -95,7 +95,7 @@ export function testDisturbance(
       if (kind === 'full-disk') resize(data, DISK_MIB)
       const resumed = start('recommend --resume advice --results runs', folder)
       expect(await resumed.ended, resumed.output()).toBe(0)
-      expect(resumed.output()).toContain('resumed after a break')
+      expect(resumed.output()).toContain('resumed after an interruption')
       expect(JSON.parse(await report(folder, '--json'))).toMatchObject({
         disturbances: [{ event: { kind: 'resume' } }],
       })

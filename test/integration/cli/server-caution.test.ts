@@ -13,5 +13,5 @@ test('zktune server prints a fix that moves data only with the caution of lint',
   const run = new Run(['server', file], folder)
   await run.until('the remark', () => run.stderr.includes('datalogdir')).finally(() => run.child.kill('SIGKILL'))
   await run.ended
-  expect(run.stderr).toContain(`"dataLogDir"? This fix needs steps: first run zktune lint ${file}.`)
+  expect(run.stderr).toContain(`"dataLogDir"? This fix needs extra steps: first run zktune lint ${file}.`)
 })

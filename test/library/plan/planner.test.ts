@@ -16,7 +16,7 @@ function planWith(lines: string) {
 
 test('a fix that moves data is printed only with its caution', () => {
   const plan = planWith('datalogdir=/srv/log')
-  expect(startNotes(plan).join()).toMatch(/"dataLogDir"\? This fix needs steps: first run zktune lint /)
+  expect(startNotes(plan).join()).toMatch(/"dataLogDir"\? This fix needs extra steps: first run zktune lint /)
   expect(gapWarnings(plan).join()).toMatch(/datalogdir. Fix: run zktune lint \S+zoo.cfg/)
 })
 

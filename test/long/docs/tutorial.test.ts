@@ -25,8 +25,8 @@ test('steps 5 to 7 of the tutorial recommend a change, rehearse it and see it ar
   const { servers } = JSON.parse(up.output.stdout) as { servers: { adminPort: number }[] }
   env['ADMIN_PORT'] = String(servers[0]?.adminPort)
   const check = await run(blockOf(7, 1).script)
-  expect(check).toMatch(/^snapCount .*\d +arrived/m)
-  expect(check).toMatch(/^autopurge\.purgeInterval .*cannot see/m)
+  expect(check).toMatch(/^snapCount .*\d +applied/m)
+  expect(check).toMatch(/^autopurge\.purgeInterval .*not visible/m)
   up.child.kill('SIGINT')
   expect(await up.ended).toBe(130)
 }, 1_200_000)

@@ -105,13 +105,13 @@ describe.runIf(has('Kubernetes'))('a checklist on Kubernetes', { concurrent: tru
     const advise = `zktune inspect --from k8s://release/zk --serving 1,2,3 --wait 10m
       zktune recommend --from k8s://release --quick --accept recommended --output advice; cp -r advice/plan plan`
     const site = await planned(terminal, 'release', 3, advise)
-    expect((await terminal.run('zktune diff advice k8s://release/zk')).output).toMatch(/^memory .*not arrived/m)
+    expect((await terminal.run('zktune diff advice k8s://release/zk')).output).toMatch(/^memory .*not applied/m)
     const startSeconds = Date.now() / 1_000
     await new Operator(site).follow()
     const revisions = await terminal.must('kubectl -n release get controllerrevisions -o name')
     expect(revisions.trim().split('\n')).toHaveLength(2)
     expect(await terminal.must('helm -n release get manifest zk')).toMatch(/cpu: 20m.*"1000000"/s)
-    expect(await terminal.must('zktune diff advice k8s://release/zk')).not.toMatch(/not arrived|cannot see/)
+    expect(await terminal.must('zktune diff advice k8s://release/zk')).not.toMatch(/not applied|not visible/)
     const led = await inEachPod(site, 'release', 'cat /bitnami/zookeeper/led')
     const seconds = [
       startSeconds,

@@ -79,7 +79,7 @@ test('claims no throughput if the measurement ended before its first reply', () 
 test('names a missed rate, and does not draw its latency at a lower one', () => {
   const behind = { ...OPEN, ratePerSecond: 9_000, opsPerSecond: 4_500 }
   expect(screenOf(resultWith([CAPACITY, behind])).replaceAll('\n', ' ')).toMatch(
-    /missed the offered rate of 9,000 ops\/s.*at 9,000 ops\/s \(missed\)/,
+    /did not reach the target rate of 9,000 ops\/s.*at 9,000 ops\/s \(missed\)/,
   )
   expect(JSON.stringify(loadChart(resultWith([...PHASES, behind])))).not.toContain('4,500')
 })

@@ -160,10 +160,12 @@ test('a change measured on the built-in engine says how its effect differs on Ap
 
 test('the page has changes, rejected changes, capacity and risks', () => {
   const page = filesOf(recommendationWith()).get('RECOMMENDATION.md') ?? ''
-  expect(page).toMatch(/^# Change \w+ and [\w.]+ in start.cfg: throughput 9,000 instead of 6,000/)
+  expect(page).toMatch(
+    /^# Turn on autopurge: old snapshots will fill the disk\. Make 1 more change to start.cfg\. With all changes: throughput 9,000 instead of 6,000/,
+  )
   expect(page).toContain('Gain: throughput +50 % (95 % interval +30 % to +70 %)')
   expect(page).toContain('`maxBatchSize=900` (was 20)')
-  expect(page).toContain('| snapCount=300000 | not measured: too few trials |')
+  expect(page).toContain('| snapCount=300000 | not measured |')
   expect(page).toContain('no writes for 812 ms after the loss of the leader')
   expect(page).toMatch(
     /^zktune compare start\.cfg advice\/start\.cfg --engine apache --workload write-heavy .*--warmup steady$/m,
@@ -368,7 +370,7 @@ test('a result from Apache ZooKeeper names joint effects, untested changes, the 
   const files = filesOf({ ...withRow(usual, ...rows), plan: { ...usual.plan, engine: 'apache' } })
   const page = files.get('RECOMMENDATION.md')
   expect(page).toMatch(/\+30 % \(95 % interval \+20 % to \+40 %\).*\n\n- Lines: `nio.*`commitProcessor/)
-  expect(page).toContain('| snapCount=300000 | not measured: no time |')
+  expect(page).toContain('| snapCount=300000 | not measured |')
   expect(page).toContain('The servers ran on 2 shared cores')
   expect(page).toMatch(/^zktune compare start\.cfg advice\/start\.cfg --engine apache .*--warmup steady --java-env$/m)
   expect(files.get('zoo.cfg')).toContain('this and related values changed the throughput')

@@ -62,7 +62,7 @@ test.each([2, 8, 16])('on %i cores, a full load generator makes no sides equal',
   const { result, text } = await simulate(SIDES, { cores, changes, behave: () => ({ cause: 'load-generator' }) })
   expect(exitCodeOf(result, ['worse', 'inconclusive'])).not.toBe(0)
   expect(text).toMatch(
-    /^The load generator was the limit of durable and batched-sync, so the throughput has no verdict\. Fix/,
+    /^The load generator was the bottleneck for durable and batched-sync, so the throughputs cannot be compared\. Fix/,
   )
 })
 

@@ -42,14 +42,14 @@ describe('sides that divide the work differently', () => {
     ['elections', { hasElection: true }],
   ])('say first that the throughput tells nothing without shares (%s)', async (obstacle, behaviour) => {
     const { text, result } = await simulate(SIZES, { behave: () => behaviour })
-    expect(text.slice(0, 150)).toContain('tells nothing about real machines')
+    expect(text.slice(0, 150)).toContain('does not predict that of separate machines')
     expect(result.comparisons[0]?.figures[0]?.basis).toEqual({ kind: 'shared-cores', obstacle })
     expect(result.trials.filter(({ hasReachedShare }) => hasReachedShare !== undefined)).toEqual([])
   })
 
   test('give no estimate if the machine fills up after the first pair', async () => {
     const { text } = await simulate(SIZES, { behave: (_, __, call) => (call > 4 ? { busyShare: 1 } : {}) })
-    expect(text.slice(0, 150)).toContain('tells nothing about real machines')
+    expect(text.slice(0, 150)).toContain('does not predict that of separate machines')
   })
 
   test('get smaller shares while the load generator is full', async () => {
@@ -72,7 +72,7 @@ describe('sides that divide the work differently', () => {
       flags: { profile: ['hard-disk'] },
       behave: () => ({ cause: 'disk-syncs' }),
     })
-    expect(text).toContain('The limit of medium-cluster is disk syncs')
+    expect(text).toContain('The bottleneck of medium-cluster is disk syncs')
     expect(calls.flatMap(({ options }) => options.pacing?.cpuShare ?? [])).toEqual([])
   })
 

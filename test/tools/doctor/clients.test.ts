@@ -110,7 +110,7 @@ describe('lost connections', () => {
 
   test('without a reason name no single cause', async () => {
     const [incident] = (await pasted(app(1, 'KeeperErrorCode = ConnectionLoss'))).incidents
-    expect(incident?.cause).toMatch(/^These lines do not tell why.*quorum.*jute\.maxbuffer/)
+    expect(incident?.cause).toMatch(/^These lines do not show why.*quorum.*jute\.maxbuffer/)
   })
 
   test.each([

@@ -16,7 +16,7 @@ async function onlyIncident(text: string): Promise<Incident | undefined> {
 describe('a bare exception', () => {
   test.each([
     ['javax.net.ssl.SSLHandshakeException: PKIX path building failed', /not trusted/],
-    ['java.security.cert.CertificateExpiredException: NotAfter: Mon Jan 05', /outside its dates/],
+    ['java.security.cert.CertificateExpiredException: NotAfter: Mon Jan 05', /has expired or is not valid yet/],
     ['javax.net.ssl.SSLHandshakeException: No name matching zk1 found', /another name/],
     ["javax.net.ssl.SSLPeerUnverifiedException: Certificate for <zk1> doesn't match any", /another name/],
     ['sun.security.validator.ValidatorException: Extended key usage does not permit use for TLS client', /not fit/],

@@ -200,17 +200,17 @@ describe('logs', () => {
 
 test.each([
   ['', 'it is empty'],
-  ['Dear team,\nplease look at this.\n', 'it is no log, configuration or metrics'],
+  ['Dear team,\nplease look at this.\n', 'it is not a ZooKeeper log, configuration or metrics'],
   ['tickTime=2000\ndataDir=/data\nclientPort=2181\n', /this is a configuration.*Use --config/],
   ['zk_version\t3.9.3\nzk_znode_count\t500\nzk_watch_co', 'the last line is cut off'],
   ['{\n  "znode_count" : 500,\n  "watch_count" : 1', 'the JSON is cut off'],
   ['mntr is not executed because it is not in the whitelist.\n', 'refused the command mntr'],
   ['This ZooKeeper instance is not currently serving requests\n', 'no quorum'],
-  ['zk_outstanding_requests\t0\n', 'there is no figure'],
-  ['{ "zktuneProduction": 1, "facts": { "znodes": { "val', 'the saved figures are cut off'],
+  ['zk_outstanding_requests\t0\n', 'it contains no metrics'],
+  ['{ "zktuneProduction": 1, "facts": { "znodes": { "val', 'the saved metrics are cut off'],
 ])('refuses %j, also beside a usable input', async (text, message) => {
   const file = fileWith(text)
   await expect(read([file])).rejects.toThrow(message)
-  if (message !== 'there is no figure')
+  if (message !== 'it contains no metrics')
     await expect(read([fileWith(mntr({ znode_count: 9 })), file])).rejects.toThrow(message)
 })

@@ -159,7 +159,7 @@ describe('a search without a gain', () => {
   test('is fine, and says how small a gain is excluded', async () => {
     const { recommendation } = await run('fine', {})
     expect(endingOf(recommendation)).toMatchObject({ kind: 'fine', excludedGain: expect.closeTo(1.1, 1) as unknown })
-    expect(endingText(recommendation)).toMatch(/a gain above [\d.]+ % is excluded/)
+    expect(endingText(recommendation)).toMatch(/rejected changes gains more than [\d.]+ %/)
     expect(continueCommand(recommendation, 'advice')).toBeNull()
   })
 

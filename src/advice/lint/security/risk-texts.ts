@@ -7,7 +7,7 @@ export const JMX_OPEN = {
   id: 'jmx-open',
   severity: 'error',
   enforcement: 'advice',
-  when: 'remote JMX is on and needs no password (JMXPORT without JMXAUTH=true, or the JVM properties that it stands for)',
+  when: 'remote JMX is on and needs no password (JMXPORT without JMXAUTH=true, or the equivalent JVM properties)',
   why: 'Anyone who reaches this port can run programs as the user of the server.',
   mend: 'Delete the port (JMXPORT or com.sun.management.jmxremote.port), or turn on JMX authentication.',
   rollout: fix.first(

@@ -74,7 +74,7 @@ export const CONTAINER_RULES = [
     severity: 'error',
     enforcement: 'image-refusal',
     when: 'the start script of the image does not accept the variables together',
-    why: 'The log of the container has the reason.',
+    why: 'The log of the container shows the reason.',
     mend: 'Change the variables.',
     rollout: fix.ROLLING,
     source: 'zookeeper_validate in libzookeeper.sh of the Bitnami image',

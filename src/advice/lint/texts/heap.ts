@@ -17,7 +17,7 @@ export const HEAP_RULES = [
     id: 'jvm-option-lost',
     severity: 'warning',
     enforcement: 'silent',
-    when: 'a JVM option does not reach Java, or loses against another one, such as -XX:MaxRAMPercentage against the -Xmx of the start script',
+    when: 'a JVM option does not reach Java, or is overridden by another one, such as -XX:MaxRAMPercentage by the -Xmx of the start script',
     why: 'The server runs without the option.',
     mend: 'Put the option once into a variable that the start script reads, with quotes around the whole value, or delete it.',
     rollout: fix.LOST_OPTION,

@@ -27,7 +27,7 @@ export const JVM_RULES = [
     id: 'jvm-option-refused',
     severity: 'error',
     enforcement: 'jvm-refusal',
-    when: 'a memory option or an -XX: option has the wrong dash, sign or letter case, or a size with another unit than k, m, g or t; an option is in quotes that the start script passes on; a word among the options is no option; the Java of the image or of JAVA_HOME lacks an option; or two options select a garbage collector',
+    when: 'a memory option or an -XX: option has the wrong dash, sign or letter case, or a size with another unit than k, m, g or t; an option is in quotes that the start script passes on; a word among the options is not an option; the Java of the image or of JAVA_HOME lacks an option; or two options select a garbage collector',
     why: 'The server does not start.',
     mend: 'Write the number and the unit without a space, for example -Xmx1g.',
     rollout: fix.ROLLING,

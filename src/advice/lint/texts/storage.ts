@@ -2,7 +2,7 @@
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import { say, setting, THE_LINE } from '../../../config/catalogue/instruction.ts'
 import { CONF } from '../../../config/catalogue/rollout-steps.ts'
-import { PURGE_HOURS } from '../../sizing/disk.ts'
+import { BUSY_PURGE_TEXT, PURGE_HOURS } from '../../sizing/disk.ts'
 import * as fix from '../fix-class.ts'
 import type { RuleText } from '../lint-rule.ts'
 
@@ -157,7 +157,7 @@ export const STORAGE_RULES = [
     enforcement: 'advice',
     when: 'autopurge.purgeInterval is not set, 0 or negative',
     why: 'Old snapshots and logs are never deleted. When the disk is full, the server stops.',
-    mend: say`Set ${setting('autopurge.purgeInterval', PURGE_HOURS.usual)} (hours), which deletes all but the newest snapshots (autopurge.snapRetainCount) and their logs. Ignore this if another job deletes them.`,
+    mend: say`Set ${setting('autopurge.purgeInterval', PURGE_HOURS.usual)} (hours), which deletes all but the newest snapshots (autopurge.snapRetainCount) and their logs. Choose ${PURGE_HOURS.busy} hour instead if ${BUSY_PURGE_TEXT}. Ignore this if another job deletes them.`,
     rollout: fix.setTo('24'),
     source: 'DatadirCleanupManager.start',
     tried: '3.8.0',

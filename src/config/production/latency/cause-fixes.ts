@@ -4,7 +4,7 @@ export const CAUSE_FIXES = {
   'cpu-limit': 'Remove the CPU limit or raise it. On Kubernetes, keep a CPU request.',
   snapshots: 'Raise snapCount, so that the servers write fewer snapshots.',
   'debug-log': 'Set the log level to INFO.',
-  'busy-server': 'Name all servers in the connect strings, and let the clients reconnect.',
+  'busy-server': 'List all servers in the connect strings, and let the clients reconnect.',
   'costly-reads': 'Read long lists and large values less often, for example with a watch.',
   bursts: 'Let the clients with bursts spread their requests evenly, about five at a time.',
   overload: 'Send fewer requests at once, or join writes into multis.',

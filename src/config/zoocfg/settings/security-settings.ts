@@ -83,7 +83,7 @@ function readRequiredSchemes(from: SettingReader, hasDigest: boolean, sasl: Sasl
     }
     from.problem(
       listed,
-      `enforce.auth.schemes requires ${scheme}, but this server does not offer it`,
+      `enforce.auth.schemes requires ${scheme}, but this server does not support it`,
       `Use only these schemes: ${[...known].join(', ')}.`,
     )
   }

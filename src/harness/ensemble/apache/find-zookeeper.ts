@@ -49,7 +49,7 @@ const DEBIAN_EXTRAS = [
 const HOW_TO_INSTALL =
   'Get a release with `zktune install 3.9`, or set --zookeeper-home or ZOOKEEPER_HOME to an unpacked binary release.'
 const BUILD_FIX =
-  'Run `mvn package -DskipTests` in the checkout. Or unpack zookeeper-assembly/target/apache-zookeeper-VERSION-bin.tar.gz, and name that folder.'
+  'Run `mvn package -DskipTests` in the checkout. Or unpack zookeeper-assembly/target/apache-zookeeper-VERSION-bin.tar.gz, and specify that folder.'
 /** Maven writes these beside the jar of the server. */
 const SIDE_JAR = /-(tests|sources|javadoc|osgi)\.jar$/
 const ALTERNATIVE = '--engine builtin needs neither ZooKeeper nor Java.'

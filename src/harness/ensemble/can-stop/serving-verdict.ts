@@ -70,10 +70,10 @@ function otherServers(
   const ids = serving.flatMap(({ id, role }) => (role === 'standalone' ? [] : (id ?? [])))
   const further = ids.find((id) => expected?.includes(id) === false)
   if (further !== undefined) return unknown(`Server ${further} serves, and is not expected to.`)
-  if (new Set(ids).size < ids.length) return unknown('Two addresses answer with the same id. Name each server once.')
+  if (new Set(ids).size < ids.length) return unknown('Two addresses answer with the same id. Specify each server once.')
   return serving.length === count
     ? []
-    : unknown(`The number of servers that serve is ${serving.length}, not ${count}. Name each member in --from.`)
+    : unknown(`The number of servers that serve is ${serving.length}, not ${count}. Specify each member in --from.`)
 }
 
 /** With leaderServes=no, the leader answers like a server without one. It must lead if all other members follow. */

@@ -61,7 +61,7 @@ const NOT_SERVING: Partial<Record<SeenServer['role'], string>> = {
 const NOT_CAUGHT_UP = {
   behind: 'has not caught up with the leader',
   ahead: 'has transactions that the leader lacks, so it follows another leader',
-  unknown: 'does not tell its last transaction',
+  unknown: 'does not report its last transaction',
 }
 
 /** @param hosts null: the addresses are not compared */
@@ -147,7 +147,7 @@ function unidentified(
   }
   const twice = servers.find((each) => servers.some((other) => other !== each && other.id === each.id))
   if (twice !== undefined)
-    return unknown(`Two addresses answer as server ${twice.id}. Name each server once, by its own address.`)
+    return unknown(`Two addresses answer as server ${twice.id}. Specify each server once, by its own address.`)
   return listed.includes(server)
     ? []
     : unknown(`No server list has the id ${server}. The ids are ${listed.join(', ')}.`)
@@ -193,14 +193,16 @@ function withoutQuorum(others: readonly KnownServer[], needsElection: boolean): 
   if (short !== undefined) {
     const rule = short.members.groups.size > 0 ? ', with their groups and weights' : ''
     return none(
-      `The remaining voters (${ids.join(', ')}) are no quorum. Server ${short.id} counts the voters ${votersOf(short).join(', ')}${rule}.`,
+      `The remaining voters (${ids.join(', ')}) do not form a quorum. Server ${short.id} counts the voters ${votersOf(short).join(', ')}${rule}.`,
     )
   }
   const least = Math.max(
     ...voters.map((each) => (each.leastVoters === 'all' ? votersOf(each).length : each.leastVoters)),
   )
   if (voters.length < least)
-    return none(`The remaining voters (${ids.join(', ')}) are no quorum, because zktune.quorum requires ${least}.`)
+    return none(
+      `The remaining voters (${ids.join(', ')}) do not form a quorum, because zktune.quorum requires ${least}.`,
+    )
   const canLead = ({ id, members }: KnownServer): boolean =>
     isQuorumOf(
       members,
@@ -219,7 +221,7 @@ function addressesOf(servers: readonly SeenServer[], hosts: ResolvedHosts | null
 export function strangers(servers: readonly SeenServer[], hosts: ResolvedHosts | null): readonly StopReason[] {
   return (addressesOf(servers, hosts)?.strangers() ?? []).map(({ name }) => ({
     kind: 'unknown',
-    text: `${name} lists other addresses than the leader, so it may belong to another ensemble. Name only the servers of one ensemble.`,
+    text: `${name} lists other addresses than the leader, so it may belong to another ensemble. Specify only the servers of one ensemble.`,
   }))
 }
 

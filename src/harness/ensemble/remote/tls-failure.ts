@@ -9,7 +9,7 @@ import type { TlsClientOptions } from '../../../base/kernel/ports.ts'
 export function tlsFailureText(error: unknown, tls: TlsClientOptions | null): string | null {
   if (tls === null || !(error instanceof Error)) return null
   if (isUntrusted(error))
-    return "The CA of --tls-ca does not fit the server's certificate. Fix: Name the CA of the servers."
+    return "The CA of --tls-ca does not fit the server's certificate. Fix: Specify the CA of the servers."
   const own = tls.identity === null ? null : dateOf(new X509Certificate(tls.identity.chainPem), '--tls-cert')
   // With TLS 1.3, the reset of the connection can overtake the alert.
   const isRefused = alertOf(error) !== null || ['ECONNRESET', 'EPIPE'].includes(errnoOf(error) ?? '')

@@ -36,7 +36,7 @@ function batchLimit({ plan, syncs, writesPerSecond, writeMs }: Signs): Limit | n
   if (!(limit > 0) || syncs.perSecond === null || waiting < 2 * OFFERED_MIN * limit) return null
   const perSync = writesPerSecond / syncs.perSecond
   if (perSync < AT_LIMIT * limit) return null
-  const evidence = `a sync takes at most ${counted(limit, 'write')}, and ${rounded(Math.round(waiting))} were waiting`
+  const evidence = `one sync covers at most ${counted(limit, 'write')}, and ${rounded(Math.round(waiting))} were waiting`
   return { setting: 'maxBatchSize', limit, evidence }
 }
 

@@ -95,7 +95,7 @@ export function parseMetric(name: string, where: string): Metric {
   throw new ZktuneError('UnknownName', {
     where,
     what: `unknown metric "${name}"`,
-    mend: `Use throughput, errors, a FIGURE such as p99, SUBJECT.FIGURE, or a cost. Subjects: ${SUBJECTS.join(', ')}. Figures: ${FIGURES.join(', ')}. Costs: ${COST_NAMES.join(', ')}.${guess}`,
+    mend: `Use throughput, errors, a STATISTIC such as p99, SUBJECT.STATISTIC, or a cost. Subjects: ${SUBJECTS.join(', ')}. Statistics: ${FIGURES.join(', ')}. Costs: ${COST_NAMES.join(', ')}.${guess}`,
   })
 }
 

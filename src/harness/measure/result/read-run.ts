@@ -28,7 +28,10 @@ export function readRun(path: string): BenchResult {
   } catch (error) {
     throw new ZktuneError('UnknownName', {
       where: path,
-      what: error instanceof FileTooLarge ? `this is no result of a run: ${error.message}` : 'no result of a run found',
+      what:
+        error instanceof FileTooLarge
+          ? `this is not the result of a run: ${error.message}`
+          : 'no result of a run found',
       mend: 'Use the folder of a finished run; zktune history lists the saved runs.',
       cause: error,
     })

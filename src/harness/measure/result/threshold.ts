@@ -63,7 +63,7 @@ export function parseRateObjective(text: string): Threshold {
   if (costsAmong([objective]).length === 0) return objective
   throw new ZktuneError('UsageConflict', {
     where: '--find-rate',
-    what: `"${text}" is no limit on requests, so a search for a rate cannot test it`,
+    what: `"${text}" is not a limit on requests, so a search for a rate cannot test it`,
     mend: "Use it with --threshold, and give --find-rate a latency, such as 'p99<20ms'.",
   })
 }

@@ -34,7 +34,7 @@ import {
 
 const COST_FLAGS = [
   flag('--costs', 'also measure memory, disk, snapshots and outages (default with --from)'),
-  flag('--no-costs', 'do not measure them'),
+  flag('--no-costs', 'do not measure memory, disk, snapshots and outages'),
 ]
 
 export const BENCH_FLAGS = [
@@ -46,7 +46,7 @@ export const BENCH_FLAGS = [
   ...REPLAY_FLAGS,
   ...SERIES_FLAGS,
   commandLineOnly(
-    flag('--metric <name>', 'figure of --sweep, such as write.p99 or heap.live (default: by the workload)'),
+    flag('--metric <name>', 'metric to plot with --sweep, such as write.p99 or heap.live (default: by the workload)'),
   ),
   DURATION_FLAG,
   ...GENERATOR_FLAGS,
@@ -87,11 +87,11 @@ export const COMPARE_FLAGS = [
   commandLineOnly(
     flag(
       '--sweep <key=values>',
-      'compare the baseline with each value of a key of --set; two make a grid',
+      'compare the baseline with each value, such as snapCount=1000,10000; use twice for a grid',
       'repeatable',
     ),
   ),
-  flag('--pairs <count>', 'number of pairs (default: until decided, usually at most 10)'),
+  flag('--pairs <count>', 'number of paired trials (default: until the result is clear, usually at most 10)'),
   flag('--until-conclusive', 'measure until every metric has a verdict'),
   flag('--max-time <time>', 'time limit; implies --until-conclusive (default: 20m)'),
   flag('--min-effect <percent>', 'smallest difference that matters (default: 5%)'),
@@ -125,7 +125,7 @@ export const COMPARE_FLAGS = [
   ...APACHE_FLAGS,
   RUN_RELEASE_FLAG,
   FRESH_JVM_FLAG,
-  flag('--java-env', 'let the heap of each file win over --heap, a profile and the memory of this machine'),
+  flag('--java-env', 'use the heap from each java.env, regardless of --heap, profiles and the memory of this machine'),
   heading('Output:'),
   JSON_FLAG,
   MARKDOWN_FLAG,

@@ -57,7 +57,7 @@ export const INSPECT_FLAGS = [
   heading('Servers and other inputs:'),
   FROM_FLAG,
   ...reworded(CONNECTION_FLAGS, {
-    '--connect <hosts>': 'as --from host:port, but prints no figures of production; zktune.ini can set it',
+    '--connect <hosts>': 'like --from host:port, but does not print the data size and load; zktune.ini can set it',
     '--auth-file <file>': 'file with user:password, for --can-stop if the servers do not allow conf',
     '--sasl-file <file>': 'file with a SASL login, for --can-stop if the servers do not allow conf',
   }),
@@ -69,7 +69,9 @@ export const INSPECT_FLAGS = [
     flag('--access [question]', 'only check who can get in; or one of: clients, stranger, znodes, certificates, files'),
   ),
   commandLineOnly(flag('--wait <time>', 'repeat --can-stop or --serving for this time, until the answer is yes')),
-  commandLineOnly(flag('--save <file>', 'save the figures of production to this new file, for --from and zktune diff')),
+  commandLineOnly(
+    flag('--save <file>', 'save the data size, load and latency to this new file, for --from and zktune diff'),
+  ),
   flag('--save-hardware <file>', 'write sync times, round trip and heap to this .ini file, as a profile'),
   flag('--save-workload <file>', 'write the rates of reads and writes to this .ini file, as a workload'),
   flag('--duration <time>', 'time over which --save and --save-workload count requests (default: 10s)'),

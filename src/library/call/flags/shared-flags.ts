@@ -13,7 +13,10 @@ export const CSV_FLAG = flag('--csv', 'print CSV, one line per phase and operati
 
 export const PROFILE_FLAG = flag('--profile <name>', 'profile, by name or path; repeatable', 'repeatable')
 
-const CONFIG_FLAG = flag('--config <file>', 'zoo.cfg, also without this flag; its data folders are not touched')
+const CONFIG_FLAG = flag(
+  '--config <file>',
+  'zoo.cfg to use (also accepted as an argument); its data folders are not touched',
+)
 
 const PRINT_CONFIG_FLAG = commandLineOnly(flag('--print-config', 'print all settings and their sources, then exit'))
 

@@ -43,7 +43,7 @@ export const RECOMMEND_FLAGS = [
   commandLineOnly(
     flag(
       '--accept <change>',
-      'put an offered change into the files, or all with "recommended"; repeatable',
+      'write this optional change to the files; "recommended" accepts all recommended ones; repeatable',
       'repeatable',
     ),
   ),
@@ -51,7 +51,7 @@ export const RECOMMEND_FLAGS = [
     '--objective <goal>',
     "search all settings for one goal: throughput, 'p99 at 5000/s' (default: try only likely changes)",
   ),
-  flag('--slo <condition>', "limit that must hold, such as 'set.p99<20ms'; repeatable", 'repeatable'),
+  flag('--slo <condition>', "limit that the result must meet, such as 'set.p99<20ms'; repeatable", 'repeatable'),
   flag('--tolerate <count>', 'failed servers to survive (sizing assumes 1, or 2 if you have over 5 voters)'),
   flag('--budget <budget>', 'upper limit: at least 20 trials, or a time such as 20m (default: 80 trials or more)'),
   ...SPACE_FLAGS,
@@ -59,7 +59,7 @@ export const RECOMMEND_FLAGS = [
     '--servers <count>':
       'voters in trials; with --quick, in production (default: as in files, profile or --from, else 3)',
   }),
-  releaseFlag('target', 'as in Apache trials, --from without trials, the image, or 3.8'),
+  releaseFlag('target', 'yours if known, else 3.8; for new servers, the newest tested 3.9'),
   ...reworded(WORKLOAD_FLAGS, {
     '--sessions <count>':
       'sessions of the load (default: from the workload); with --quick, the same as --idle-sessions',

@@ -16,8 +16,8 @@ export const VERIFY_FLAGS = [
   }),
   heading('Rehearsal (uses Apache ZooKeeper if it is installed):'),
   commandLineOnly(flag('--change-to <file>', 'run the rollout plan for this configuration, then roll back')),
-  commandLineOnly(flag('--change-to-home <folder>', 'the same for an upgrade to this unpacked binary release')),
-  commandLineOnly(flag('--change-to-version <release>', 'the same for a release from zktune install')),
+  commandLineOnly(flag('--change-to-home <folder>', 'rehearse an upgrade to this unpacked binary release')),
+  commandLineOnly(flag('--change-to-version <release>', 'rehearse an upgrade to this release from zktune install')),
   heading('Load and faults:'),
   flag('--duration <time>', 'duration of the load (default: 1m); not for a rehearsal'),
   flag('--sessions <count>', 'client sessions (default: 10); a rehearsal has 5'),
@@ -33,7 +33,7 @@ export const VERIFY_FLAGS = [
   ...FOLDER_FLAGS,
   KEEP_FLAG,
   ...reworded(APACHE_FLAGS, {
-    '--heap <size>': 'fixed JVM heap per server (default: as for bench); in a rehearsal, the heap of your files wins',
+    '--heap <size>': 'fixed JVM heap per server (default: as for bench); a rehearsal prefers the heap in your files',
   }),
   RUN_RELEASE_FLAG,
   heading('History:'),
@@ -52,7 +52,7 @@ export const VERIFY_FLAGS = [
 export const FSCK_FLAGS = [
   flag('--data-log-dir <folder>', 'folder of the transaction log, if it is separate (default: as in zoo.cfg)'),
   flag('--config <file>', 'configuration of the server, if <path> is a data folder'),
-  releaseFlag('Apache release that starts with the files', 'name all that differ'),
+  releaseFlag('Apache release that starts with the files', 'report all that behave differently'),
   heading('Output:'),
   JSON_FLAG,
   flag('--quiet', 'print only the verdict'),

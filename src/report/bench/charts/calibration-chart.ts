@@ -9,7 +9,7 @@ import { chart, right, table, type Chart } from '../../document/document.ts'
 
 export const CALIBRATION_ENDS: Readonly<Record<Calibration['end'], string>> = {
   plateau: 'more requests in flight gave no clear gain',
-  'load-generator': 'the load generator was full',
+  'load-generator': 'the load generator was overloaded',
   errors: 'requests failed under more load',
   bound: 'more could fill a heap or expire sessions',
 }

@@ -54,7 +54,7 @@ export function serverCharts({ boots }: Pick<BenchResult, 'boots'>): Document {
     const missing = boots.flatMap(({ servers }) => servers).length - rows.length
     const why = boots.some(({ faults = [] }) => faults.length > 0)
       ? 'a fault has restarted or stopped the process'
-      : 'the figure could not be read'
+      : 'the value could not be read'
     return chart({
       finding: findingOf(cost, values, boots),
       how: 'Each server during the measured phases; the leader is orange.',

@@ -36,7 +36,7 @@ function howText(boots: readonly BootResult[]): string {
   const [series] = boots.flatMap(({ phases }) => phases.map((phase) => phase.series))
   const every = series === undefined ? '' : `One value every ${series.intervalMs} ms. `
   const hasFaults = boots.some(({ faults = [] }) => faults.length > 0)
-  return `${every}Shaded: cut as warm-up. Vertical lines: ${hasFaults ? 'faults and events' : 'events'} in the servers.`
+  return `${every}Shaded: excluded as warm-up. Vertical lines: ${hasFaults ? 'faults and events' : 'events'} in the servers.`
 }
 
 function eventTable(boots: readonly BootResult[]): Table | null {

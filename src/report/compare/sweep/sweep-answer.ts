@@ -38,14 +38,14 @@ export function sweepAnswer(result: SweptResult): string {
   const metric = shownMetric(result, sweep.metric)
   const failures = failedPointSentences(result)
   if (sweep.points.every((point) => figureAt(point, metric.name) === undefined))
-    return [...failures, `No point has a figure for ${metric.words}`].join('. ')
+    return [...failures, `No point of the sweep has a result for ${metric.words}`].join('. ')
   const gaps = [...new Set(comparisons.flatMap((each) => gapSentences(arms, each)))]
   if (comparisons.length > 0 && comparisons.every(isUntested)) return [...failures, ...gaps].join('. ')
   const isVoid = metric.unit === 'ops/s' && comparisons.some(({ figures }) => figures.some(saysNothing))
   return [
     ...failures,
     ...equalSentences(arms, comparisons),
-    ...(isVoid ? ['The servers shared the cores, so their throughput tells nothing about real machines'] : []),
+    ...(isVoid ? ['The servers shared the cores, so their throughput does not predict that of separate machines'] : []),
     ...(metric.unit === 'ops/s' ? generatorSentences(result) : []),
     ...(sweep.axes.length === 1 ? curveSentences(result, metric) : gridSentences(result, metric)),
     ...gaps,
@@ -61,7 +61,7 @@ function generatorSentences(result: SweptResult): readonly string[] {
   const names =
     full.length === sweep.points.length ? 'every point' : listed(full.map((point) => pointName(sweep, point)))
   return [
-    `The load generator was the limit at ${names}, so the servers handle at least the figure there`,
+    `The load generator was the bottleneck at ${names}, so the servers may be faster than shown there`,
     generatorFix(result),
   ]
 }
@@ -197,7 +197,7 @@ function shapeText({ key, shape, stops }: Curve): string {
     case 'unjudged':
       return last === 0
         ? `is ${at(0, true)}`
-        : `is ${at(0, true)} and ${at(last)}; these trials cannot tell a change from noise`
+        : `is ${at(0, true)} and ${at(last)}; these trials cannot distinguish a change from noise`
     case 'flat':
       return shape.reach > FLAT_REACH_MAX
         ? `varies too much between the rounds to show an effect of ${key}`

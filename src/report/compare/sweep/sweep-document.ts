@@ -228,7 +228,7 @@ function methodLines(result: SweptResult): readonly string[] {
     hasFullLoad ? fullLoadSentence(result.arms, isLimited, otherShareOf(result) !== null) : [],
     factors.length === 0
       ? []
-      : `The widest 95 % interval of a figure is ${changeRange({ low: 1 / widest, high: widest }, 'too wide for so few rounds')}.`,
+      : `The widest 95 % interval of any value is ${changeRange({ low: 1 / widest, high: widest }, 'too wide for so few rounds')}.`,
     result.arms.some(({ plan }) => (plan.workload.mix.multi ?? 0) > 0)
       ? 'A multi counts as one operation, however many znodes it changes.'
       : [],

@@ -12,13 +12,14 @@ import { causeWords, suspectsText } from './cause-text.ts'
 import { msText, serverTimes, stageChart, stageTable, type NamedTime } from './stage-text.ts'
 
 const GAP_TEXTS: Readonly<Record<NonNullable<Breakdown['gap']>, string>> = {
-  'one-total': 'The parts of a request need the whole answer to mntr of ZooKeeper 3.6 or later.',
-  'no-stages': 'These metrics lack the parts of a request, which the whole answer to mntr has.',
+  'one-total':
+    'To break the latency down into stages, zktune needs the complete mntr output of ZooKeeper 3.6 or later.',
+  'no-stages': 'These metrics do not break the latency down into stages. The complete mntr output does.',
   'no-leader': "The time in the network is unknown without the leader's counters.",
   election: 'The time in the network is unknown, because the counters span an election. Take two readings under load.',
 }
 
-const ONE_READING = 'Such a mean does not show the present. Save mntr twice under load, a minute apart.'
+const ONE_READING = 'Such an average does not show the current latency. Save mntr twice under load, a minute apart.'
 const OMITTED = 'The counters omit most pauses, waits in the socket, the network to the clients, and the clients.'
 
 /** One sentence without a full stop, which opens the result of a slow ensemble; null: it has no cause. */
@@ -67,7 +68,7 @@ export function latencyDocument(latency: ExplainedLatency | null | undefined): D
     causes.map(causeBlock),
     group(latencyLines(latency, true), paragraph(tailText(latency))),
     causes.length + latency.slowestCauses.length === 0 ? inDepth(stageTable(times)) : stageTable(times),
-    inDepth(stageChart('The parts of a write, for the clients of each server', serverTimes(latency))),
+    inDepth(stageChart('Where a write spends its time, for the clients of each server', serverTimes(latency))),
   ]
 }
 
@@ -110,8 +111,8 @@ function totalSentences(latency: ExplainedLatency): readonly string[] {
   const other = second === undefined ? '' : ` and a ${second.kind} ${second.text}`
   return [
     first && `Within the servers, a ${first.kind} takes ${first.text}${other} (${periodText(latency)}).`,
-    write !== null && write.count < REQUESTS_MIN && `That time has only ${counted(write.count, 'write')}.`,
-    write === null && read !== null && 'That time has no write.',
+    write !== null && write.count < REQUESTS_MIN && `That period includes only ${counted(write.count, 'write')}.`,
+    write === null && read !== null && 'That period includes no write.',
     !isRecent(latency) && gap !== 'one-total' && ONE_READING,
     gap !== null && GAP_TEXTS[gap],
     causes.length === 0 && OMITTED,
@@ -157,7 +158,9 @@ function waitText(when: string, period: Breakdown, cause: LatencyCause | undefin
 
 function tailText({ tail }: ExplainedLatency): string {
   const events = tail.map(({ kind, longestMs, file }) => `a ${kind} of ${msText(longestMs)} (${file})`)
-  return events.length === 0 ? '' : `A mean explains no p99. Single requests can have met ${listed(events, 'or')}.`
+  return events.length === 0
+    ? ''
+    : `An average does not explain the p99. Single requests may have been delayed by ${listed(events, 'or')}.`
 }
 
 function lengthText(seconds: number): string {

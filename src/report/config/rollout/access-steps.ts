@@ -19,7 +19,7 @@ export function accessStep(question: AccessCheck, running: readonly StageServer[
     case 'clients': {
       const local = stage.servers.some(hasOnlyLocalPlainPort) ? ' Those on a loopback address may stay.' : ''
       return {
-        text: `Check that no client is left on the plain port.${local} A client that is not connected now is unseen`,
+        text: `Check that no client is left on the plain port.${local} The check cannot see a client that is not connected at the moment`,
         command: `${inspect} ${fromFlags([running], plan)}${adminFlag(running)}`,
       }
     }

@@ -33,10 +33,10 @@ const FIRST_WAIT = '20s'
 const ROLLBACK =
   'This is a rollback, so it does not check the present state or the earlier files. In a round, begin with a server that is down.'
 const OWN_VALUES =
-  'Keep the changes in your own values of the chart. Otherwise a later Helm upgrade takes them back, in no safe order.'
+  'Keep the changes in your own values of the chart. Otherwise a later Helm upgrade reverts them, possibly in an unsafe order.'
 const OWN_VOLUME = 'Keep the old size of each volume in your values. Kubernetes refuses an upgrade that changes it.'
 const REPAIR: Step = { text: 'Add the fix to the new files, and write a new plan. This check fails', command: 'false' }
-const WRONG_FINDING = words`If a finding does not hold for your servers, add the comment ${code('# zktune: ignore RULE')} to the new file.`
+const WRONG_FINDING = words`If a finding does not apply to your servers, add the comment ${code('# zktune: ignore RULE')} to the new file.`
 
 export function checklistText(written: WrittenPlan): string {
   const { plan } = written
@@ -174,7 +174,9 @@ function instructions({ folders, isRollback }: WrittenPlan, plan: StagedPlan): r
     ...(set === null ? new Set(allServers(plan).map(({ source }) => SHAPE_NOTES[shapeOf(source)])) : []),
     ...traitNotes(plan),
     diskNote(plan),
-    set?.namespace === null ? 'The manifest names no namespace, so the commands use that of your kubectl context.' : '',
+    set?.namespace === null
+      ? 'The manifest sets no namespace, so the commands use the namespace of your kubectl context.'
+      : '',
     plan.servers.length > 1 && plan.servers[0]?.release === null
       ? words`If the servers run ZooKeeper 3.4, use ${code('--serving all')} in place of ${code('--can-stop')} and its id.`
       : '',

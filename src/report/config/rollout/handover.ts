@@ -66,7 +66,7 @@ function obstacleIn({ actions, keys }: Stage, { losesData }: Handover): string |
     return 'the data is on no persistent volume, so restarts can lose it. Back it up, and move it to a volume first.'
   return actions.every((action) => isPreparation(action) || (action.kind === 'restart' && action.moves.length === 0))
     ? null
-    : `a rolling restart alone cannot change ${keys.join(', ')} safely. zktune explain SETTING has the steps.`
+    : `a rolling restart alone cannot change ${keys.join(', ')} safely. zktune explain SETTING lists the steps.`
 }
 
 function isPreparation(action: Action): action is ActionOf<'manual' | 'back-up' | 'await-snapshot'> {

@@ -37,9 +37,9 @@ export function helmAfter(set: StatefulSet, written: WrittenPlan): readonly Step
 export function otherPodsText(set: StatefulSet | null, written: WrittenPlan): Step['text'] {
   const { chart } = written
   if (set?.source === undefined || chart?.needsUpgrade !== true || finalForEarlyCheck(written) === null) return ''
-  const parent = chart.prefix === '' ? ' If another chart includes this one, they stand below its name.' : ''
+  const parent = chart.prefix === '' ? ' If another chart includes this one, put them under its name.' : ''
   const plan = `${helm('get manifest', set, chart)} > old.yaml && zktune diff old.yaml ${RENDERED} --output other-plan`
-  return words`If Helm renders other pods, correct the values.${parent} If the pods have a checksum of their settings or passwords, or an edit by hand, follow this plan instead: ${code(plan)}. It applies every difference between these two files, also one that it does not name, so compare them first.`
+  return words`If Helm renders other pods, correct the values.${parent} If the pods have a checksum of their settings or passwords, or an edit by hand, follow this plan instead: ${code(plan)}. It applies every difference between these two files, even one that it does not list, so compare them first.`
 }
 
 /** Kubernetes tries a manifest only if the present StatefulSet can take it. A rollback must not wait for Helm. */

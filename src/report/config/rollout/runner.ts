@@ -18,7 +18,7 @@ interface Runner {
 }
 
 const YOURS =
-  'The commands that stop, change and start a server are yours, because zktune has not tested this kind of deployment.'
+  'Use your own commands to stop, change and start a server, because zktune has not tested this kind of deployment.'
 const ON_SERVER =
   'Run the commands for a server on the machine that hosts it. An installed file replaces the one that the server reads, and myid belongs in dataDir.'
 

@@ -191,7 +191,7 @@ function generalRefusal(key: string, value: string): string | null {
   if (knob?.group === 'zktune') return 'only the built-in engine has it'
   if (TLS.test(key)) return NEEDS_KEYS
   if (isSecret(key) || value.includes(HIDDEN)) return SECRET
-  if (key === HIDDEN || key.endsWith(CUT)) return 'it is no setting'
+  if (key === HIDDEN || key.endsWith(CUT)) return 'it is not a ZooKeeper setting'
   if (value.includes(` ${CUT}`)) return 'its value has a comment'
   if (knob?.type === 'path') return NOT_THERE
   if (/^(admin\.serverAddress|metricsProvider\.httpHost)$/.test(key))

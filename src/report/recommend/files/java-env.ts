@@ -91,7 +91,7 @@ export function copiedJavaEnv({ options, unknown, heap }: JvmOptions): string {
     ...(unknown.length === 0 ? [] : ['# Options whose value zktune does not know are missing here.']),
     ...(whole.length === words.length
       ? []
-      : ['# Options with a blank are missing here: zkServer.sh would split them.']),
+      : ['# Options that contain a space are missing here: zkServer.sh would split them.']),
     flagsLine(whole),
     '',
   ].join('\n')

@@ -20,8 +20,8 @@ export function changeComment(from: string | null, reason: string): string {
   const [first = ''] = reason.split(/\.(?: |$)/)
   const clause = first.replace(/^[A-Z](?=[a-z]* )/, (letter) => letter.toLowerCase())
   const was = `Was ${from ?? 'not set'}`
-  const texts = [`${was}: ${clause}.`, `${was}: RECOMMENDATION.md has the reason for the change.`]
-  return texts.find(({ length }) => length <= COMMENT_COLUMNS) ?? 'RECOMMENDATION.md has the reason for this value.'
+  const texts = [`${was}: ${clause}.`, `${was}: RECOMMENDATION.md explains the change.`]
+  return texts.find(({ length }) => length <= COMMENT_COLUMNS) ?? 'RECOMMENDATION.md explains this value.'
 }
 
 /**

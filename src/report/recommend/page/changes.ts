@@ -68,7 +68,7 @@ export function offerSections(
   lead: Document = null,
 ): Document {
   return section(
-    'Offers',
+    'Optional changes',
     lead,
     openOffers(recommendation).map((proposal) => {
       const answer: readonly Fact[] = [
@@ -124,7 +124,7 @@ function measuredChange(
       ['Lines', [joined(lines.map(lineOf)), manual === undefined ? '' : `. Change them by hand: ${manual.why}.`]],
       ['Why', [candidate.why, candidate.answer ?? '', ...onApache].filter(Boolean).join(' ') || null],
       ['Your servers', remedy === undefined || isInTable(remedy, recommendation) ? null : savingText(remedy) || null],
-      ['Cost', costsText(row) === '' ? 'None is known, and the pairs show none.' : messageSentence(costsText(row))],
+      ['Cost', costsText(row) === '' ? 'No cost is known, and the trials show none.' : messageSentence(costsText(row))],
       ['Also measured', otherFigures(row) || null],
       ...further,
     ]),

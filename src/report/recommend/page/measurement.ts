@@ -28,7 +28,7 @@ export function relevanceText(recommendation: MeasuredRecommendation): Text {
   const shares = today === undefined ? rates.map(rateSentence).join(' ') : ''
   if (!hasMoreCapacity) return shares
   if (rates.length === 0)
-    return words`More throughput matters only near full load. Far below it, clients notice nothing. ${code('--from')} or ${code('--average-writes')} tells how much you use.`
+    return words`More throughput matters only near full load. Far below it, clients notice nothing. Add ${code('--from')} or ${code('--average-writes')} to see how close your load is.`
   const isNeeded = rates.some(({ share }) => share > BUSY_SHARE)
   return `${shares} ${isNeeded ? 'Your headroom is small, so more throughput matters.' : 'Your load is far below the limit, so more throughput only helps in a peak.'}`.trim()
 }
@@ -58,7 +58,7 @@ export function conditionsSection(recommendation: MeasuredRecommendation): Docum
   return section(
     'Conditions',
     list([
-      `The servers ran ${coresOfTrials(recommendation)}${plan.hosts === undefined ? ', beside the clients. Ratios carry over to other machines better than absolute figures' : ''}.`,
+      `The servers ran ${coresOfTrials(recommendation)}${plan.hosts === undefined ? ', beside the clients. Ratios carry over to other machines better than absolute values' : ''}.`,
       `The throughput is ${isLowerBound(recommendation) ? 'a lower bound, ' : ''}measured ${openRequestsText(recommendation)}${light}.`,
       limits.length > 0 && ['Each change had to meet ', joined(limits.map(code)), '.'],
       state !== null && `The test servers had ${state}.`,

@@ -65,7 +65,7 @@ export function otherCandidates(recommendation: Recommendation): Document {
         ...rows,
         ...dismissed.map(({ name, fixes, reason }) => [
           [code(name), ': ', joined(fixes.map(lineOf))],
-          'not worth it',
+          'not recommended',
           reason,
         ]),
       ],
@@ -94,8 +94,9 @@ export function methodSection(
     'Method',
     list([
       `${counted(race.trialCount, 'trial')}${failed === 0 ? '' : `, of which ${failed} failed`}. The budget was ${budget}, and the seed ${seed}.`,
-      'A pair has one trial with a change and one without, in random order. Only pairs confirm a gain.',
-      race.importance !== null && `A wide search for the best ${objectiveWords(objective)} proposed changes.`,
+      'Each change is tested in pairs of trials, one with the change and one without, in random order. A gain counts only if these pairs confirm it.',
+      race.importance !== null &&
+        `A search over all settings for the best ${objectiveWords(objective)} proposed the changes to test.`,
       wholeAdviceText(recommendation),
       endingText(recommendation) || false,
       jvmText(recommendation) || false,
@@ -126,7 +127,7 @@ function wholeAdviceText({ wholeAdvice }: MeasuredRecommendation): string | fals
   if (wholeAdvice === undefined) return false
   if (wholeAdvice.kind === 'not-measured') return `The changes are not measured together: ${wholeAdvice.why}.`
   const { pairs, candidate } = wholeAdvice.value
-  return `${counted(pairs.length, 'further pair')} had these changes together: ${settingsText(candidate.settings)}.`
+  return `${counted(pairs.length, 'further pair')} of trials measured these changes together: ${settingsText(candidate.settings)}.`
 }
 
 /** The gain that is excluded, or the candidates that are left to do. */
@@ -135,10 +136,10 @@ export function endingText(recommendation: MeasuredRecommendation): string {
   const open = unfinished.map((name) => (name === UNFINISHED_SEARCH ? 'all changes for speed' : name))
   if (kind === 'failed') return ''
   if (open.length > 0)
-    return `The budget was too small for a verdict on ${listed(open)}. A machine without other load needs fewer trials.`
+    return `The budget was too small to decide on ${listed(open)}. An otherwise idle machine needs fewer trials.`
   return excludedGain === null
     ? ''
-    : `For the rejected changes with pairs, a gain above ${percent(Math.max(0.01, excludedGain - 1), 2)} is excluded with 95 % confidence.`
+    : `With 95 % confidence, none of the measured and rejected changes gains more than ${percent(Math.max(0.01, excludedGain - 1), 2)}.`
 }
 
 /** How the servers of the trials differed from the user's. */

@@ -92,6 +92,7 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
     measured && [pricedChoices(measured), apacheHint(measured, parts.onApache), conditionsSection(measured)],
     running && runningSummary(recommendation, running),
     isNew ? setupBlocks(setupSteps(measuredEnsemble(measured))) : null,
+    diffSection(changed),
     section(
       'Rollout and rollback',
       measured && paragraph(rehearsalText(measured)),
@@ -100,6 +101,10 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
     offerSections(recommendation, accept, isAboutOffers ? relevance : null),
     section('Next steps', steps, paragraph(sharedLogText(recommendation))),
   ]
+}
+
+export function diffSection(changed: RecommendedDeployment | null): Document {
+  return section('Diff', changed && diffBlocks(changed))
 }
 
 function sizeSections(recommendation: Recommendation, isNew: boolean): Document {
@@ -146,7 +151,7 @@ function rolloutSummary(recommendation: Recommendation, { rollout, changed, dest
     list(rollout.first),
     paragraph([rolloutLine(rollout), ...(stages.length === 0 ? [] : [usual]), ...limits].join(' ')),
     awaitingConsent(recommendation).length > 0
-      ? paragraph('The files and the checklist get the remaining changes once you accept them.')
+      ? paragraph('zktune adds the remaining changes to the files and the checklist once you accept them.')
       : null,
     commandAfter(stages.length === 0 ? 'Checklist:' : 'Commands and checks for both:', checklistIn(destination.folder)),
   ]
@@ -161,7 +166,6 @@ export function appendix(
   const isFresh = measured?.startFile === null && hasConfiguration(measured) && destination !== null
   return folded(
     'Appendix',
-    section('Diff', changed && diffBlocks(changed)),
     section(
       'The new zoo.cfg',
       isFresh ? listing(hideSecrets(newZooCfg(measuredEnsemble(measured))), 'properties') : null,

@@ -20,7 +20,9 @@ function timeoutLever({ survey }: TodaysFigures): readonly string[] {
   const assumed = clients.isTimeoutAssumed ? 'an assumed ' : ''
   const own = `${assumed}${durationText(clients.sessionTimeoutMs)}`
   if (shorter === undefined || !isWorthwhile({ metric: 'wait.hang', before: value, after: shorter.waitMs }))
-    return clients.isTimeoutAssumed ? [`The waits are for ${own} of session timeout; cons shows yours.`] : []
+    return clients.isTimeoutAssumed
+      ? [`These waits assume a session timeout of ${own}. The cons command shows yours.`]
+      : []
   // Curator counts a session as lost when its timeout passes without a connection.
   const risk =
     shorter.waitMs > shorter.sessionTimeoutMs ? 'Curator gives such a session up' : 'a shorter pause expires them'
@@ -34,6 +36,6 @@ function listLever({ shortLists }: TodaysFigures): readonly string[] {
   if (shortLists === undefined) return []
   const { listBytes, watchers, sentBytesPerSecond: sent } = shortLists
   return [
-    `${rounded(watchers)} watchers read ${sizeText(listBytes)} of children after each change. With lists of a tenth, the servers send ${insteadOf(sizeText(sent.after), sizeText(sent.before))} a second.`,
+    `${rounded(watchers)} watchers read ${sizeText(listBytes)} of children after each change. With lists a tenth as long, the servers send ${insteadOf(sizeText(sent.after), sizeText(sent.before))} a second.`,
   ]
 }

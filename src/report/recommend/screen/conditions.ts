@@ -69,7 +69,7 @@ function subjectOf(recommendation: Recommendation): string {
   if (running !== null) return `Advice for ${running.connect}`
   if (!isMeasured(recommendation)) return `Calculated sizes${startFile === null ? '' : ` for ${startFile}`}`
   const { plan, race } = recommendation
-  if (race.trialCount === 0) return 'Calculated sizes: no trial fits the budget'
+  if (race.trialCount === 0) return 'Calculated sizes: the budget is too short for a trial'
   const engine = plan.engine === 'builtin' ? 'the built-in engine, not on Apache' : engineName(recommendation)
   return `Measured on ${engine}: ${[ensembleText(recommendation), ...commonProfilesText([plan])].join(', ')}, workload ${plan.workload.name}`
 }
@@ -80,8 +80,8 @@ function engineName({ plan }: MeasuredRecommendation): string {
 
 function copyText(copy: CopyCheck, metrics: readonly string[]): string {
   const caveat = copyCaveat(copy, metrics)
-  if (caveat === null) return `The copy ${copyLine(copy)}.`
-  return `The copy ${copyLine(copy)}${copy.verdict === 'matches' ? `. ${capitalised(caveat)}` : `: ${caveat}`}.`
+  if (caveat === null) return `The test copy of production ${copyLine(copy)}.`
+  return `The test copy of production ${copyLine(copy)}${copy.verdict === 'matches' ? `. ${capitalised(caveat)}` : `: ${caveat}`}.`
 }
 
 function ensembleText({ recommendedPlan: plan }: MeasuredRecommendation): string {
@@ -160,7 +160,7 @@ export function evidenceLines(recommendation: MeasuredRecommendation, hasFixes =
     today?.surveyFailure === undefined
       ? null
       : paragraph(
-          `The trial of restarts and outages failed with your configuration: ${today.surveyFailure.split('\n')[0]}.`,
+          `The test of restarts and outages failed with your configuration: ${today.surveyFailure.split('\n')[0]}.`,
         ),
     today?.copy === undefined ? null : paragraph(copyText(today.copy, metrics)),
     paragraph(

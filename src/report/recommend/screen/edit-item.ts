@@ -46,7 +46,7 @@ export function editItem(proposal: DecidedProposal, changed: RecommendedDeployme
   const sentences = [
     ...(detail === 'reason' ? [lead, reason] : [failure === null ? cost : untestedText(failure)]),
     hasQuestion ? (price?.question ?? '') : '',
-    manual === undefined || label === 'name' ? '' : `It is not in your files: ${manual.why}.`,
+    manual === undefined || label === 'name' ? '' : `Make this change yourself, because ${manual.why}.`,
   ]
   return [head, label === 'whole' ? '. ' : ': ', sentences.filter((text) => text !== '').join(' ')]
 }

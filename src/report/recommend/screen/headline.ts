@@ -1,8 +1,6 @@
 /** The verdict of a recommendation. */
 import { listed } from '../../../base/kernel/list-text.ts'
 import { counted, insteadOf, latencyText } from '../../../base/text/numbers.ts'
-import { findKnob } from '../../../config/catalogue/catalogue.ts'
-import { ACCEPT_FLAG } from '../../../config/deployment/offer.ts'
 import { hasStatedLoad } from '../../../plan/model/plan-traits.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import { USED_CAPACITY } from '../../../harness/measure/result/metric.ts'
@@ -25,7 +23,6 @@ import {
   type MeasuredRecommendation,
   type Recommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
-import { isDeadLine, type ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
 import { isClear, largestFirst, looksBetter } from '../../../tools/recommend/race/gain-rule.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import { valueText } from '../../../tools/recommend/trials/metric-effect.ts'
@@ -33,15 +30,17 @@ import { BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
 import { MEDIANS, SPIKES } from '../../../tools/recommend/trials/tests.ts'
 import { figuresText } from '../../../tools/recommend/trials/worth.ts'
 import { memoryShortage, shortageText } from '../../../tools/sizing/memory-shortage.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { slowAnswer } from '../../config/latency/latency-document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
-import { hasDemand, sizingHeadline } from '../sizing/sizing-section.ts'
+import { hasDemand, shortSizesText, sizingHeadline } from '../sizing/sizing-section.ts'
 import { sourceSuffix } from '../source-labels.ts'
 import { isCapacity, USED_THROUGHPUT } from '../throughput-text.ts'
+import { advisedIn, worstHarmOf, type AdvisedChange } from './advised-changes.ts'
+import { changeReason } from './change-reason.ts'
 import { dangerHeadlines, dangersOf } from './dangers.ts'
+import { acceptNote, actionText, byImportance, hasMeasuredGain, sizeOf } from './main-change.ts'
 import { newServersAnswer } from './new-servers-screen.ts'
-
-const NAMED_KEYS_MAX = 3
 
 /** A saved result of an earlier release has none of its own. */
 export function shownOutlook(recommendation: Recommendation): Outlook {
@@ -64,19 +63,27 @@ export function headlineOf(recommendation: Recommendation, changed: RecommendedD
     : isShort || (dangers.length === 0 && slow === '' && !isOnlyFile)
   const isLatencyOpen = slow !== '' || (recommendation.latency?.verdict?.kind ?? 'not-slow') !== 'not-slow'
   const hasDoubt = isShort || isLatencyOpen || lint.length > 0 || dangersOf(recommendation).length > 0
-  const sizes = sizing !== null && hasSizes ? sizingHeadline(sizing) : ''
   const advice = adviceText(recommendation, hasDoubt, changed)
-  const asked = recommendation.proposals.filter(({ source, decision }) => source === 'target' && decision === 'applied')
-  const forTargets = `You asked for ${listed(asked.map(({ name }) => name))}`
+  const main = advice === '' || isForNewServers(recommendation) ? undefined : rankedChanges(recommendation)[0]
+  const sizes = sizing !== null && hasSizes ? sizesText(sizing, main) : ''
+  const forTargets = targetText(recommendation)
+  const spikes = spikesText(recommendation)
+  const usual = main === undefined ? [sizes, slow, spikes, advice] : [slow, advice, sizes, spikes]
   const shortage = memoryShortage(sizing)
   return [
     shortage === null ? '' : shortageText(shortage),
     ...dangers,
     untriedText(recommendation),
-    ...(asked.length > 0 ? [forTargets, advice, sizes, slow] : [sizes, slow, spikesText(recommendation), advice]),
+    ...(forTargets === '' ? usual : [forTargets, advice, sizes, slow]),
   ]
     .filter((sentence) => sentence !== '')
     .join('. ')
+}
+
+/** Leaves out a size that is too small if the reason for the main change says so. */
+function sizesText(sizing: Sizing, main: AdvisedChange | undefined): string {
+  const explained = main && sizeOf(main, sizing)
+  return explained?.verdict === 'too-small' ? shortSizesText(sizing, explained.key) : sizingHeadline(sizing)
 }
 
 /** Empty unless snapshots at least double the p99 of the test servers, and the gain of the advice is another one. */
@@ -96,7 +103,6 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
   const name = (startFile && fileName(startFile)) ?? measured?.plan.profiles.cluster ?? (running && 'your servers')
   if (name === null) return ''
   const { changes } = shownOutlook(recommendation)
-  const count = changes.length - renamedCount(recommendation, changes) - furtherLines(recommendation, changes)
   const files = [...new Set(changed?.patched.map(({ source }) => fileName(source)))]
   const elsewhere = awaitingConsent(recommendation)
     .flatMap(({ findings }) => findings)
@@ -106,15 +112,12 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
     name.endsWith('.cfg') &&
     files.every((each) => each === name) &&
     changes.some(({ key }) => isJvmKey(key) || elsewhere.includes(key))
-  const make =
-    actionText(changes, count, lacksFile ? null : listed(files) || name) + consentText(recommendation, changes)
-  const gain = headlineGain(recommendation)
-  if (measured !== null && measured.race.startFailure !== null && changes.length > 0)
-    return `${actionText(changes, count, name)}, which fails in the trials`
-  if (changes.length > 0 && gain !== undefined) return `${make}: ${gainClause(gain, recommendation)}`
+  const make = changes.length === 0 ? '' : changesText(recommendation, lacksFile ? null : listed(files) || name)
+  const hasFailed = measured !== null && measured.race.startFailure !== null
+  if (changes.length > 0 && (hasFailed || headlineGain(recommendation) !== undefined)) return make
   const ending = measured && endingOf(measured).kind
   if (ending === 'not-enough-time')
-    return `${changes.length === 0 ? '' : `${make}. `}Not enough time to confirm or exclude a gain${unconfirmedText(recommendation)}`
+    return `${make === '' ? '' : `${make}. `}Not enough time to confirm or rule out a gain${unconfirmedText(recommendation)}`
   if (changes.length > 0) return make
   // The remedies for slow requests are the advice.
   if (slowAnswer(recommendation.latency) !== null) return ''
@@ -141,14 +144,53 @@ function gainValues(gain: Prediction, recommendation: Recommendation): string {
   return `a ${metric === 'write.p50' ? 'write' : 'read'} takes ${valueText(metric, after)} instead of ${valueText(metric, before)}`
 }
 
-/** A candidate of the race is one change, as in its table. */
-function furtherLines(recommendation: Recommendation, changes: Outlook['changes']): number {
-  const rows = rowsOf(recommendation).filter(({ outcome }) => outcome === 'gain')
-  const ofCandidates = changes.flatMap(
-    ({ key, to }) =>
-      rows.findLast(({ candidate }) => candidate.changes.some((each) => each.key === key && each.to === to)) ?? [],
+/** The changes that the headline counts. Those for a `--target` have their own sentence. */
+function rankedChanges(recommendation: Recommendation): readonly AdvisedChange[] {
+  const advised = advisedIn(recommendation, shownOutlook(recommendation))
+  return byImportance(
+    advised.filter(({ proposal }) => proposal.source !== 'target'),
+    recommendation,
   )
-  return ofCandidates.length - new Set(ofCandidates).size
+}
+
+/** Empty without an applied `--target`. */
+function targetText({ proposals }: Recommendation): string {
+  const asked = proposals.filter(({ source, decision }) => source === 'target' && decision === 'applied')
+  if (asked.length === 0) return ''
+  const count = new Set(asked.flatMap(({ fixes }) => fixes.map(({ key }) => key))).size
+  return `You asked for ${listed(asked.map(({ name }) => name))}${count === 0 ? '' : `, so change ${counted(count, 'setting')}`}`
+}
+
+/**
+ * The main change with its reason, and the number of the others. A gain is that of all changes together.
+ * @param file null: the changes are in several places
+ */
+function changesText(recommendation: Recommendation, file: string | null): string {
+  const { changes } = shownOutlook(recommendation)
+  const [main, ...others] = rankedChanges(recommendation)
+  const gain = headlineGain(recommendation)
+  const result = gain === undefined ? '' : gainClause(gain, recommendation)
+  if (main === undefined) {
+    const action = targetText(recommendation) === '' ? actionText(changes, file) : ''
+    return [action, result && `With all changes: ${result}`].filter((sentence) => sentence !== '').join('. ')
+  }
+  const isAlone = others.length === 0 && targetText(recommendation) === ''
+  const action = actionText(main.lines, isAlone ? file : null) + acceptNote([main])
+  const fails = isMeasured(recommendation) && recommendation.race.startFailure !== null
+  const isForGain =
+    result !== '' &&
+    worstHarmOf(main.proposal) === 'other' &&
+    (hasMeasuredGain(main) || ['search', 'known'].includes(main.proposal.source))
+  const more = `${counted(others.length, 'more change')}${file === null ? '' : ` to ${file}`}${acceptNote(others)}`
+  if (fails) return `${action}${others.length === 0 ? '' : `, and make ${more}`}: your configuration failed its trial`
+  if (isForGain) return `${action}${others.length === 0 ? '' : `, and make ${more}`}: ${result}`
+  return [
+    `${action}: ${changeReason(main, sizeOf(main, recommendation.sizing))}`,
+    others.length === 0 ? '' : `Make ${more}`,
+    result && `With ${isAlone ? 'this change' : 'all changes'}: ${result}`,
+  ]
+    .filter((sentence) => sentence !== '')
+    .join('. ')
 }
 
 /** Empty if a change had a trial, or if the answer is about something else than tuning. */
@@ -161,7 +203,7 @@ function untriedText(recommendation: Recommendation): string {
     race.rows.some(({ candidate }) => needsPairs(candidate))
   if (hasTried || race.trialCount === 0 || slowAnswer(recommendation.latency) !== null) return ''
   return plan.engine === 'builtin' && recommendation.today === undefined
-    ? 'No change was tried: the built-in engine has no gain to test for this file'
+    ? 'No change was tried: zktune knows no change to this file that could help on the built-in engine'
     : 'No change was tried'
 }
 
@@ -194,7 +236,7 @@ function newServersText(recommendation: MeasuredRecommendation): string {
   const gain = shownOutlook(recommendation).figures.find(({ effect, today }) => effect === 'better' && today !== null)
   if (gain !== undefined) return `${answer}: ${gainClause(gain, recommendation)}`
   return endingOf(recommendation).kind === 'not-enough-time'
-    ? `${answer}. Not enough time to confirm or exclude a gain`
+    ? `${answer}. Not enough time to confirm or rule out a gain`
     : answer
 }
 
@@ -208,36 +250,8 @@ function unconfirmedText(recommendation: Recommendation): string {
   return first === undefined ? '' : `. So far, with ${first.label}: ${figuresText(first.effect)}`
 }
 
-/** Names a few settings of zoo.cfg, and counts any other changes. @param file null: the changes are in several places */
-function actionText(changes: Outlook['changes'], count: number, file: string | null): string {
-  const place = (word: string): string => (file === null ? '' : ` ${word} ${file}`)
-  const [first] = changes
-  const keys = changes.map(({ key }) => key)
-  if (first === undefined || keys.length > NAMED_KEYS_MAX || keys.some((key) => findKnob(key) === null))
-    return `Make ${counted(count, 'change')}${place('to')}`
-  if (changes.every(({ to }) => to === null)) return `Remove ${listed(keys)}${place('from')}`
-  // Any other value can be long, or a password.
-  const isNumber = keys.length === 1 && /^\d+$/.test(first.to ?? '') && findKnob(first.key)?.unit !== undefined
-  return isNumber ? `Set ${first.key}=${first.to}${place('in')}` : `Change ${listed(keys)}${place('in')}`
-}
-
-/** The written files lack these changes. */
-function consentText(recommendation: Recommendation, changes: Outlook['changes']): string {
-  const asked = awaitingConsent(recommendation).flatMap(({ fixes }) => fixes)
-  const waiting = changes.filter(({ key }) => asked.some((fix) => fix.key === key))
-  const count = waiting.length - renamedCount(recommendation, waiting) - furtherLines(recommendation, waiting)
-  return count === 0 ? '' : ` (${count} ${count === 1 ? 'needs' : 'need'} ${ACCEPT_FLAG})`
-}
-
 function fileName(path: string): string {
   return path.replace(/^.*[\\/]/, '')
-}
-
-/** A corrected key is one change, although it removes one line and adds another. */
-function renamedCount({ proposals }: Recommendation, changes: Outlook['changes']): number {
-  const isRenamed = ({ key }: ListedChange): boolean =>
-    proposals.some(({ fixes }) => fixes.length > 1 && fixes.some((fix) => fix.key === key))
-  return changes.filter(isDeadLine).filter(isRenamed).length
 }
 
 /** For production, that needs Apache's own figures under a load that matches, and a verdict on each known size. */

@@ -26,7 +26,7 @@ export function memberComparisons(recommendation: MeasuredRecommendation): Docum
   if (all.length === 0) return null
   return [
     paragraph(
-      'Throughput on shared cores cannot choose the members. On their own CPUs, more voters or observers serve more reads, and more voters serve fewer writes.',
+      'The test servers share their cores, so their throughput cannot show the best number of servers. On separate machines, more voters or observers serve more reads, but more voters serve fewer writes.',
     ),
     all.map((members) => comparisonOf(members, recommendation)),
   ]

@@ -111,7 +111,7 @@ export function nextSteps(
 function writtenFile(recommendation: Recommendation, { folder, config }: Destination, isUnchanged: boolean): Document {
   const hasFile = hasConfiguration(recommendation) && recommendation.running === null
   return [
-    LIKE_A_FILE.test(folder) ? line(`--output names a folder, so the files are in ${folder}/`) : null,
+    LIKE_A_FILE.test(folder) ? line(`--output takes a folder, so the files are in ${folder}/`) : null,
     hasFile
       ? line(
           `Wrote ${config ?? `${folder}/zoo.cfg`}`,

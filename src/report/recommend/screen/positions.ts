@@ -1,12 +1,11 @@
 /** The proposals by position: the changed lines, the open questions, and the changes to leave. */
 import { ACCEPT_FLAG, type Stance } from '../../../config/deployment/offer.ts'
-import { compareHarms, harmOf, type Harm } from '../../../advice/lint/harm.ts'
-import { awaitingConsent, ownRowOf, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
-import { isForNewServers, isMeasured, type Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
-import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
+import { ownRowOf, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
+import { isMeasured, type Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import { indented, list, titled, type Document } from '../../document/document.ts'
 import { code, type Text } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
+import { advisedIn, byWorstFinding, type AdvisedChange } from './advised-changes.ts'
 import { editItem } from './edit-item.ts'
 import { shownOutlook } from './headline.ts'
 
@@ -60,12 +59,6 @@ export function positionLists(
   ]
 }
 
-function byWorstFinding(one: DecidedProposal, other: DecidedProposal): number {
-  const worstOf = ({ source, name, findings }: DecidedProposal): Harm =>
-    source === 'fix' ? harmOf({ rule: name, severity: 'error' }) : (findings.map(harmOf)[0] ?? 'other')
-  return compareHarms(worstOf(one), worstOf(other))
-}
-
 /**
  * @param most the number of items that get more than their label
  * @param standsAlone the other labels share a line
@@ -89,24 +82,6 @@ function listOf<Item>(
   return titled(title, indented(2, list([...full, ...alone, labels.length > 0 && labels], HANG)))
 }
 
-/** The proposals that are in the files or only wait for consent, each with its lines. The gravest first. */
-export function advisedChanges(
-  recommendation: Recommendation,
-): readonly { readonly proposal: DecidedProposal; readonly lines: readonly ListedChange[] }[] {
-  const { changes } = shownOutlook(recommendation)
-  const isNew = isForNewServers(recommendation)
-  return [
-    ...recommendation.proposals.filter(({ decision }) => decision === 'applied'),
-    ...awaitingConsent(recommendation),
-  ]
-    .sort(byWorstFinding)
-    .flatMap((proposal) => {
-      // Consent to one change can make another one needless, as a purge does with a larger volume.
-      const fixes = changes.filter(({ key, to }) =>
-        proposal.fixes.some((fix) => fix.key === key && (fix.to === to || fix.source === 'calculation')),
-      )
-      return fixes.length === 0
-        ? []
-        : [{ proposal, lines: isNew ? fixes.map((fix) => ({ ...fix, from: null })) : fixes }]
-    })
+export function advisedChanges(recommendation: Recommendation): readonly AdvisedChange[] {
+  return advisedIn(recommendation, shownOutlook(recommendation))
 }

@@ -18,20 +18,19 @@ import type { BeforeAndAfter } from '../../../tools/recommend/trials/worth.ts'
 import { commandAfter, paragraph, right, table, type Document } from '../../document/document.ts'
 import { code } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
-import { positionText } from './position-text.ts'
 
 const WRITES = ['write.p50', IN_SERVER.write, 'write.mean']
-const WITHOUT_GAIN: Readonly<Record<RaceRow['outcome'], string>> = {
-  gain: 'not included',
-  priced: 'not included',
-  'no-gain': 'no gain found',
-  loss: 'no gain found',
-  unconfirmed: 'unconfirmed',
-  failed: 'failed',
-  'no-time': 'no time',
-  calculated: 'by hand',
-  'not-measured': 'not measured',
-}
+
+/** The advice column has one state for each thing that the user can do. */
+type Advice =
+  | 'included'
+  | 'needs --accept'
+  | 'optional'
+  | 'change by hand'
+  | 'not recommended'
+  | 'undecided'
+  | 'needs Apache'
+  | 'not measured'
 
 /** The changes come first. Without facts of production, a known change without pairs rests on assumptions, so it has no row. */
 export function shownRows({ race, today }: MeasuredRecommendation): readonly RaceRow[] {
@@ -89,7 +88,7 @@ export function raceTable(
     rows.some((row) => calculatedIn(row) !== null) && '* Calculated.',
     rows.length < all.length &&
       rows.length > 0 &&
-      `The report has ${counted(all.length - rows.length, 'more candidate')}.`,
+      `The report lists ${counted(all.length - rows.length, 'more candidate')}.`,
   ]
   return [
     table(
@@ -97,7 +96,7 @@ export function raceTable(
       rows.map((row, index) => [
         row.candidate.label,
         ...columns.map(({ cells }) => cells[index] ?? ''),
-        isLeftToUser(row, changed) ? 'by hand' : adviceOn(row, recommendation),
+        isLeftToUser(row, changed) ? 'change by hand' : adviceOn(row, recommendation),
       ]),
     ),
     failures.map((row) => paragraph(`${row.candidate.label}: ${whyUnmeasured(row).split('\n')[0]}.`)),
@@ -122,7 +121,7 @@ function shownEffects({ effects, unknownGain }: RaceRow): readonly FigureEffect[
 function unfinishedText({ outcome, candidate, effects }: RaceRow): string {
   const effect = effects.find(({ metric, test }) => test === 'objective' || metric === CAPACITY)
   if (outcome !== 'no-time' || effect === undefined) return ''
-  return `${candidate.label}: the budget ended before a verdict. So far, the trials show ${ratioText(effect)}.`
+  return `${candidate.label}: the budget ran out before the result was clear. So far, the trials show ${ratioText(effect)}.`
 }
 
 function writeIn(row: RaceRow): FigureEffect | undefined {
@@ -158,22 +157,23 @@ function otherText(row: RaceRow): string {
   return effect === undefined ? '-' : `${metricWords(effect.metric)} ${cellText(effect)}`
 }
 
-export function adviceOn(row: RaceRow, recommendation: MeasuredRecommendation): string {
+export function adviceOn(row: RaceRow, recommendation: MeasuredRecommendation): Advice {
   const { candidate, outcome } = row
   const { decision, position = 'recommended' } = proposalFor(row, recommendation) ?? {}
   if (decision === 'applied') return 'included'
-  if (decision === 'offered') return position === 'recommended' ? 'needs --accept' : positionText(position)
-  if (appliedRows(recommendation).includes(row)) return 'replaced'
+  if (decision === 'offered' && position === 'recommended') return 'needs --accept'
+  if (decision === 'offered') return position === 'your-choice' ? 'optional' : 'not recommended'
+  // Another change sets the same setting.
+  if (appliedRows(recommendation).includes(row)) return 'not recommended'
   if (candidate.needsApache === true) return 'needs Apache'
   const isByHand = isChange(row) && candidate.changes.length === 0
-  if (isByHand && row.effects.some(isConfirmedGain)) return 'by hand'
+  if (isByHand && row.effects.some(isConfirmedGain)) return 'change by hand'
   const needsTrials = isByHand || ['no-gain', 'loss', 'unconfirmed', 'no-time'].includes(outcome)
-  const lackedTime = outcome === 'no-time' || row.costs.some(({ kind }) => kind === 'no-time')
-  if (needsTrials && sourceOfRow(row) === 'not-measured')
-    return `not measured: ${lackedTime ? 'no time' : 'too few trials'}`
-  if (isByHand) return lackedTime ? 'no time' : 'no gain found'
+  if (outcome === 'not-measured' || (needsTrials && sourceOfRow(row) === 'not-measured')) return 'not measured'
+  const lackedTime = outcome === 'no-time' || (isByHand && row.costs.some(({ kind }) => kind === 'no-time'))
+  if (lackedTime || outcome === 'unconfirmed') return 'undecided'
   const isOwn = candidate.source === 'own' || candidate.source === 'feature'
-  return isOwn && ['no-gain', 'loss', 'calculated'].includes(outcome) ? 'keep yours' : WITHOUT_GAIN[outcome]
+  return outcome === 'calculated' && !isOwn ? 'change by hand' : 'not recommended'
 }
 
 function hiddenGainText(rows: readonly RaceRow[]): string {
@@ -181,7 +181,7 @@ function hiddenGainText(rows: readonly RaceRow[]): string {
     .filter(({ outcome }) => outcome === 'no-gain' || outcome === 'unconfirmed')
     .flatMap(({ effects }) => effects.filter(({ metric }) => metric === CAPACITY))
   if (open.some(({ isGeneratorFull }) => isGeneratorFull === true))
-    return 'The load generator was the limit, which can hide a gain in throughput.'
+    return 'The load generator was the bottleneck, which can hide a gain in throughput.'
   const most = Math.max(1, ...open.map(({ high }) => high))
   return most > THRESHOLDS.factors.hiddenGain
     ? `The noise can hide a gain in throughput of up to ${Math.ceil(100 * (most - 1))} %.`
@@ -195,7 +195,7 @@ export function apacheHint({ race, today }: MeasuredRecommendation, command: str
   )
   if (labels.length === 0 || today !== undefined) return null
   return [
-    paragraph(`Known gains on Apache ZooKeeper: ${listed(labels)}.`),
+    paragraph(`These changes can speed up Apache ZooKeeper: ${listed(labels)}.`),
     command === null
       ? paragraph('To measure them, run ', code('zktune install 3.9'), ', and add ', code('--engine apache'), '.')
       : commandAfter('Try:', command),

@@ -44,7 +44,7 @@ export function targetSections(recommendation: Recommendation, changed: Recommen
       prices === null && 'The cost is not measured with --quick.',
       prices !== null &&
         price === undefined &&
-        'The cost is not measured, because this search began without the target.',
+        'The cost is not measured, because this run was started without that profile.',
     ]
     return [
       titled(
@@ -66,7 +66,7 @@ function outline({ changes, clientTls, hasClientLogins, hasPeerTls, hasPeerLogin
   const lines = [
     ['Its settings: ', joined(changes.map(({ key, to }) => code(to === null ? `no ${key}` : `${key}=${to}`))), '.'],
     clientTls !== 'none' && 'Order for TLS: open the TLS port; move the clients; close the plain port.',
-    hasClientLogins && 'Order for logins: offer them; let the clients log in; require them; set the ACLs.',
+    hasClientLogins && 'Order for logins: allow them; let the clients log in; require them; set the ACLs.',
     hasPeerTls && 'Rounds of restarts: the stores with portUnification=true; sslQuorum=true; no portUnification.',
     hasPeerLogins && 'Rounds of restarts: enableSasl; learnerRequireSasl; serverRequireSasl.',
   ]
@@ -89,9 +89,9 @@ function priceTable({ name, figures, costs, ratePerSecond, notes, problem }: Tar
   return group(
     table(['cost', ...right('today', 'secured', 'change', '95 % interval')], rows),
     paragraph(
-      `Medians of ${pairs}${ratePerSecond === null ? '' : `, latencies at ${rounded(ratePerSecond)} ops/s`}. The other trials all have ${name}.`,
+      `Medians of ${pairs}${ratePerSecond === null ? '' : `, latencies at ${rounded(ratePerSecond)} ops/s`}. All other trials ran with ${name}.`,
       costs.length > 0 ? ' A change without an interval can be noise.' : '',
-      figures.some(({ mark }) => mark !== undefined) ? ' * also measures this machine.' : '',
+      figures.some(({ mark }) => mark !== undefined) ? ' * includes delays from this machine.' : '',
     ),
     inDepth(list(notes.length === 0 ? [] : [...notes, `In these notes, A is today, and B is ${name}.`])),
   )

@@ -76,27 +76,15 @@ export function isGuess(
 
 /** Without the last full stop. */
 export function sizingHeadline(sizing: Sizing): string {
-  // The sentence about missing memory opens the headline, and covers the heap too.
-  const lacksMemory = memoryShortage(sizing) !== null
-  const sizes = sizing.sizes.filter(
-    ({ key }) => !lacksMemory || (key !== 'jvm.heapMiB' && key !== 'container.memoryMiB'),
-  )
+  const { sizes } = sizing
   const withVerdict = (verdict: CalculatedSize['verdict']): readonly string[] =>
     sizes.filter((size) => size.verdict === verdict && size.key !== PURGE).map(({ key }) => sizeName(key))
-  const short = withVerdict('too-small')
   const spare = withVerdict('larger-than-needed')
-  const small = short
-    .filter((name) => name !== sizeName('size'))
-    .map((name) => (name === sizeName('container.openFiles') ? `limit of ${name}` : name))
-  const found = [
-    small.length < short.length && 'The ensemble has too few voters',
-    small.length > 0 && `The ${listed(small)} ${small.length === 1 ? 'is' : 'are'} too small`,
-    sizes.some(({ key, verdict }) => key === PURGE && verdict === 'too-small') && 'Old files pile up on the disk',
-  ].filter((sentence) => sentence !== false)
-  if (found.length > 0 || lacksMemory) return found.join('. ')
-  if (spare.length > 0) return `More than needed: ${spare.join(', ')}`
+  const short = shortSizesText(sizing)
+  if (short !== '' || memoryShortage(sizing) !== null) return short
+  if (spare.length > 0) return `Larger than needed: ${spare.join(', ')}`
   if (sizes.some(({ key, verdict }) => key === 'jvm.heapMiB' && verdict === 'enough'))
-    return `Enough: ${withVerdict('enough').join(', ')}`
+    return `Large enough: ${withVerdict('enough').join(', ')}`
   const [heap, memory] = (['jvm.heapMiB', 'container.memoryMiB'] as const).map((key) => {
     const { calculated = null } = sizes.find((size) => size.key === key) ?? {}
     return calculated === null ? null : sizeValue(key, calculated)
@@ -104,11 +92,30 @@ export function sizingHeadline(sizing: Sizing): string {
   // The heap stays, and the table has the memory for it.
   const ownHeap = sizes.find(({ key }) => key === 'jvm.heapMiB')?.today ?? null
   if (heap !== null && ownHeap !== null)
-    return `Too few facts to verify the heap of ${sizeValue('jvm.heapMiB', ownHeap)}`
+    return `zktune knows too little about your data to check the heap of ${sizeValue('jvm.heapMiB', ownHeap)}`
   const isLowerBound = sizes.some((size) => size.key === 'jvm.heapMiB' && size.isLowerBound === true)
   return heap === null
-    ? 'Too few facts to size the heap'
+    ? 'zktune knows too little about your data to size the heap'
     : `Each server needs ${isLowerBound ? 'at least ' : ''}a heap of ${heap} and ${memory} of memory`
+}
+
+/** Sentences without the last full stop; empty if no size is too small. @param except another sentence covers this size */
+export function shortSizesText(sizing: Sizing, except?: CalculatedSize['key']): string {
+  // The sentence about missing memory opens the headline, and covers the heap too.
+  const covered = [except, ...(memoryShortage(sizing) === null ? [] : ['jvm.heapMiB', 'container.memoryMiB'])]
+  const keys = sizing.sizes.flatMap(({ key, verdict }) =>
+    verdict === 'too-small' && !covered.includes(key) ? key : [],
+  )
+  const small = keys
+    .filter((key) => key !== 'size' && key !== PURGE)
+    .map((key) => (key === 'container.openFiles' ? `limit of ${sizeName(key)}` : sizeName(key)))
+  return [
+    keys.includes('size') && 'The ensemble has too few voters',
+    small.length > 0 && `The ${listed(small)} ${small.length === 1 ? 'is' : 'are'} too small`,
+    keys.includes(PURGE) && 'Old snapshots pile up on the disk',
+  ]
+    .filter((sentence) => sentence !== false)
+    .join('. ')
 }
 
 function momentText({ production, servers: { count, down } }: Sizing): string {

@@ -100,7 +100,7 @@ function noteLargeHeap(
   const isGuess = evidenceOf('jvm.heapMiB', { ...UNKNOWN_PRODUCTION, ...sizing?.production }).kind === 'guess'
   if (isGuess || !isHeapFarTooLarge(heapBytes, neededBytes)) return
   notes.push(
-    `The heap of ${sizeText(heapBytes)} is far larger than the data in these inputs needs. By calculation, the live heap is ${sizeText(liveBytes)}, and a heap of ${neededBytes / MIB} MiB is enough. One reading shows no peak; zktune recommend --quick offers the change.`,
+    `The heap of ${sizeText(heapBytes)} is far larger than the data in these inputs needs. By calculation, the live heap is ${sizeText(liveBytes)}, and a heap of ${neededBytes / MIB} MiB is enough. One reading shows no peak; zktune recommend --quick lists it as an optional change.`,
   )
 }
 

@@ -8,7 +8,7 @@ const withTick = (key: string): string => `{${key}=ticks}, which is {wanted}, on
 const withoutTick = (key: string): string =>
   `${key} so that ${key} × tickTime is at least {wanted} ({ticks} with tickTime={tickMs}) on every server.`
 const STALLED =
-  'was paused, its disk stalled, or the network between the servers failed. These inputs do not tell which.'
+  'was paused, its disk stalled, or the network between the servers failed. These inputs do not show which.'
 
 export const LINK_RULES: readonly Rule[] = [
   rule({
@@ -125,9 +125,9 @@ export const LEADER_CHANGES = rule({
   ],
   cause: {
     isUnexplained:
-      'These lines do not have the reason: a stalled server, a failing network, or server lists that differ.',
-    hasAllLogs: 'The leader restarted, or a proxy or a firewall closed the link. No log has another reason.',
-    else: 'The leader restarted or resigned, it dropped a slow follower, or a proxy closed the link. Only the log of the leader tells which.',
+      'These lines do not show the reason: a stalled server, a failing network, or server lists that differ.',
+    hasAllLogs: 'The leader restarted, or a proxy or a firewall closed the link. No log shows another reason.',
+    else: 'The leader restarted or resigned, it dropped a slow follower, or a proxy closed the link. Only the log of the leader shows which.',
   },
   fix: [
     {
@@ -154,7 +154,7 @@ export const UNSTABLE_LINK = rule({
   impact: 'errors',
   certainty: 'possible',
   title: { 'full-copy': 'Followers need a full copy again and again', else: 'A link of {who} closes again and again' },
-  happened: ['The same line came {repetition}. A restart does not explain so many.'],
+  happened: ['The same line appeared {repetition}. A restart does not explain so many.'],
   cause: {
     'full-copy': 'A follower restarts without its data, falls behind, or does not finish the copy within initLimit.',
     else: 'A server restarts, stalls or cannot join, or a proxy closes the link. Checks of the quorum port leave similar lines.',

@@ -158,7 +158,7 @@ export const NO_QUORUM = rule({
       areRunning: null,
       areAnswering: null,
       load: 'Check that the other servers run, and let them load their data: that can take {load}, and each restart begins it again.',
-      stopped: 'Start {stopped}, unless already running. If a server exits, its own log has the reason.',
+      stopped: 'Start {stopped}, unless already running. If a server exits, its own log shows the reason.',
       leader: null,
       else: 'Check whether the other servers run, and start those that do not.',
     },

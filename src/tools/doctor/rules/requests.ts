@@ -39,7 +39,7 @@ const ERRORS: readonly RequestError[] = [
   {
     kind: 'unsupported-request',
     signals: ['unimplemented', 'unknown-request'],
-    title: 'The server does not have a request that the client uses',
+    title: 'The server does not support a request that the client uses',
     fix: [
       'Compare the release of the server, which srvr shows, with the client library. Containers need 3.5, and addWatch needs 3.6. Curator 5 does not work with 3.4.',
       'Upgrade the servers, or use a library for their release. For TTL znodes, start every server with -Dzookeeper.extendedTypesEnabled=true.',
@@ -157,7 +157,7 @@ const ERRORS: readonly RequestError[] = [
     kind: 'request-error',
     signals: ['bad-request'],
     title: 'The application sends a request that is not valid',
-    fix: ['Correct the call in the application. Its stack trace has the place.'],
+    fix: ['Correct the call in the application. Its stack trace shows where.'],
   },
   {
     kind: 'request-error',
@@ -169,7 +169,7 @@ const ERRORS: readonly RequestError[] = [
     kind: 'request-error',
     signals: ['watcher-failed'],
     title: 'A watcher of the application fails',
-    fix: ['Correct the watcher. The stack trace has the place. The session is not affected.'],
+    fix: ['Correct the watcher. The stack trace shows where. The session is not affected.'],
   },
   {
     kind: 'request-error',

@@ -1,12 +1,12 @@
 /** A disk, the heap, the memory or the open files have run out. */
 import { CONS } from '../../../config/catalogue/rollout-steps.ts'
-import { PURGE_HOURS } from '../../../advice/sizing/disk.ts'
+import { BUSY_PURGE_TEXT, PURGE_HOURS } from '../../../advice/sizing/disk.ts'
 import { diskFull, fileLimit, heapFull, memoryLimit } from '../matchers/resources.ts'
 import { ATTEMPT_EFFECTS } from '../../inputs/client-effects.ts'
 import { EXIT_EFFECTS, LASTING_MS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
 import { DELETE_ZNODES, FEWER_LARGE_WRITES } from './data-steps.ts'
 
-const PURGING = `autopurge.purgeInterval=${PURGE_HOURS.usual}, or ${PURGE_HOURS.busy} if the disk can fill within two days. The purge deletes old snapshots and logs, so copy those that you need as a backup.`
+const PURGING = `autopurge.purgeInterval=${PURGE_HOURS.usual}, or ${PURGE_HOURS.busy} if ${BUSY_PURGE_TEXT}. The purge deletes old snapshots and logs, so copy those that you need as a backup.`
 
 export const RESOURCE_RULES: readonly Rule[] = [
   rule({
@@ -82,7 +82,9 @@ export const RESOURCE_RULES: readonly Rule[] = [
     effects: [...EXIT_EFFECTS, 'file-denied'],
     withinMs: LASTING_MS,
     title: '{who} cannot write to the disk',
-    happened: ['The operating system refused a write to the data files. The exception has the reason in its language.'],
+    happened: [
+      'The operating system refused a write to the data files. The exception gives the reason, in the language of that system.',
+    ],
     cause: 'Mostly the disk is full. It can also fail or be read-only, or the server may not open the file.',
     fix: [
       'Check the free space of dataDir and dataLogDir with df -h and df -i. If one is full, enlarge it or move other files away. Do not delete files in version-2 by hand.',

@@ -23,14 +23,14 @@ const TLS_REASONS: readonly Reason[] = [
   ],
   [
     'tls-expired',
-    'A TLS certificate is outside its dates',
+    'A TLS certificate has expired or is not valid yet',
     'Compare the clock of the machine with the dates of each certificate and its CA: keytool -list -v -keystore FILE.',
     'Replace the certificate with a new one from the same CA.',
     RELOAD,
   ],
   [
     'tls-name',
-    'A TLS certificate is made for another name',
+    'A TLS certificate was issued for another name',
     {
       isBetweenServers:
         'Give each server a certificate whose subject alternative names have the host of its server line and the address from which it connects.',
@@ -144,7 +144,7 @@ const LOGIN_REASONS: readonly Reason[] = [
   [
     'no-auth-provider',
     '{one} has no provider for a login scheme',
-    'Correct the scheme in the client, or name its class in an authProvider line on every server. SASL needs org.apache.zookeeper.server.auth.SASLAuthenticationProvider.',
+    'Correct the scheme in the client, or specify its class in an authProvider line on every server. SASL needs org.apache.zookeeper.server.auth.SASLAuthenticationProvider.',
   ],
   [
     'login-required',

@@ -3,7 +3,7 @@ import { cappedTimeout, clientPause, sessionExpiry } from '../matchers/sessions.
 import { rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
 
 const PAUSED =
-  'The process of the client stood still, mostly in a garbage collection, in swap or at a CPU limit, and sent no pings.'
+  'The client process was paused, usually in a garbage collection, in swap or at a CPU limit, and sent no pings.'
 const REMOVE_PAUSES =
   'Remove the pauses of the client: check its CPU limit, swap on its machine, and for Java its GC log and its heap.'
 
@@ -59,10 +59,10 @@ export const SESSION_RULES: readonly Rule[] = [
     cause: {
       isOfClient: PAUSED,
       isMass:
-        'So many clients rarely stop together. A server stood still, the network failed, or the machine of these clients stopped.',
+        'So many clients rarely stop together. A server stalled, the network failed, or the machine of these clients stopped.',
       hasLeft:
-        'A client closed its connection and did not come back, so it may have ended without closing its session. Otherwise it was paused, its server stood still, or the network failed.',
-      else: 'The client was paused or died, its server stood still, or the network between them failed.',
+        'A client closed its connection and did not come back, so it may have ended without closing its session. Otherwise it was paused, its server stalled, or the network failed.',
+      else: 'The client was paused or died, its server stalled, or the network between them failed.',
     },
     fix: [
       {
@@ -76,12 +76,12 @@ export const SESSION_RULES: readonly Rule[] = [
       {
         isOfClient: REMOVE_PAUSES,
         hasClientAndServer:
-          'Find out which side stood still: the logs show no pause, so watch the CPU use and the pauses of the client.',
-        else: 'Find out which side stood still: run zktune doctor with the logs of the servers and of the client together.',
+          'Find out which side stalled: the logs show no pause, so watch the CPU use and the pauses of the client.',
+        else: 'Find out which side stalled: run zktune doctor with the logs of the servers and of the client together.',
       },
       {
         isOfClient: null,
-        else: 'If only one client is hit, check whether it restarted, was blocked or lacked CPU. If all clients of a server are hit, check its disk and its pauses. If neither stood still, look for packet loss between them.',
+        else: 'If only one client is hit, check whether it restarted, was blocked or lacked CPU. If all clients of a server are hit, check its disk and its pauses. If neither stalled, look for packet loss between them.',
       },
       {
         isShort: null,

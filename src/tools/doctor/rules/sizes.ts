@@ -83,7 +83,7 @@ export const SIZE_RULES: readonly Rule[] = [
     impact: 'errors',
     certainty: { isTls: 'certain', isHttp: 'certain', isClient: 'likely', else: 'possible' },
     title: {
-      isReply: 'The client talks to a port that is no ZooKeeper port of its kind',
+      isReply: 'The client talks to a port that is not meant for ZooKeeper clients of its kind',
       isOnlyTls: 'Only one side uses TLS at the {port} port',
       else: 'Another protocol arrives at the {port} port',
     },
@@ -116,7 +116,7 @@ export const SIZE_RULES: readonly Rule[] = [
       { isTls: null, isClient: null, isReply: null, '3.6+': 'Point Prometheus to metricsProvider.httpPort.' },
       'Do not raise jute.maxbuffer: no message of this size exists.',
     ],
-    note: 'The number {length} in "Len error" is probably no length, but a part of a request. With Netty, a server reads on after it has closed a connection, as it does for an election. Do not raise jute.maxbuffer.',
+    note: 'The number {length} in "Len error" is probably not a length, but a part of a request. With Netty, a server reads on after it has closed a connection, as it does for an election. Do not raise jute.maxbuffer.',
   }),
   rule({
     kind: 'large-request',

@@ -2,7 +2,7 @@
 import { frozenSync, pause, slowDisk, standstill } from '../matchers/stalls.ts'
 import { rule, type Rule } from '../rule.ts'
 
-const COMPARISON = 'Servers give each other up after {limit} (syncLimit × tickTime).'
+const COMPARISON = 'Servers disconnect from each other after {limit} (syncLimit × tickTime).'
 const STOPGAP =
   'Until then, {syncLimit=ticks} keeps the leader through a stall of {longest}. Clients still wait, and a real crash is noticed later.'
 const SLOW_DISK =
@@ -39,7 +39,7 @@ export const STALL_RULES: readonly Rule[] = [
     match: frozenSync,
     impact: 'outage',
     certainty: 'likely',
-    title: 'The process of {who} stood still',
+    title: 'The process of {who} was paused',
     happened: ['A sync took {longest}, and timeouts that were due during it ran out only at its end.'],
     cause:
       'A slow disk does not stop the timers. The whole process was paused: a suspended or frozen machine, swap, or garbage collection.',
@@ -116,7 +116,7 @@ export const STALL_RULES: readonly Rule[] = [
     signals: ['pause'],
     certainty: 'possible',
     title: 'A pause stops {who}',
-    cause: 'The whole process stood still. The cause is garbage collection, swap, a CPU limit or a frozen machine.',
+    cause: 'The whole process was paused. The cause is garbage collection, swap, a CPU limit or a frozen machine.',
     fix: [
       'Find the cause in the log of that server: below "Detected pause", it names the collections or says that there were none.',
       STOPGAP,

@@ -64,7 +64,7 @@ const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] 
   [
     'already-running',
     'its pid file names a running process',
-    'Look at that process with ps. If it is no ZooKeeper, delete zookeeper_server.pid in dataDir, and start the server.',
+    'Look at that process with ps. If it is not ZooKeeper, delete zookeeper_server.pid in dataDir, and start the server.',
   ],
   [
     'metrics-provider',
@@ -112,7 +112,7 @@ const REFUSALS: readonly (readonly [SignalId, why: string, ...fix: string[]])[] 
   [
     'admin-failed',
     'its AdminServer fails',
-    'Set admin.serverPort to a free port, or admin.enableServer=false. The last "Caused by" of the entry has the reason.',
+    'Set admin.serverPort to a free port, or admin.enableServer=false. The last "Caused by" of the entry shows the reason.',
   ],
   [
     'port-in-use',
@@ -225,7 +225,7 @@ export const SILENT_EXIT = rule({
   certainty: 'possible',
   title: { 'script-failed': 'The start script finds no running server', else: '{who} ended with an error' },
   happened: [{ 'script-failed': 'The server has exited, or has no quorum yet.', else: 'The server ended itself.' }],
-  cause: 'These lines do not have the reason.',
+  cause: 'These lines do not show the reason.',
   fix: [
     {
       'script-failed': 'Start the server with zkServer.sh start-foreground, and give its output to zktune doctor.',

@@ -75,7 +75,7 @@ export function limitFindings(data: MeasuredData, view: ServerView): readonly Fs
     severity: 'warning',
     where: data.folder,
     what: `${riskText(risk)} ${HARD_LIMITS[risk.kind].trigger}`.slice(0, -1),
-    mend: `${precautionOf(risk) ?? ''} ${HARD_LIMITS[risk.kind].cure} zktune doctor has all steps.`.trim(),
+    mend: `${precautionOf(risk) ?? ''} ${HARD_LIMITS[risk.kind].cure} zktune doctor lists all steps.`.trim(),
     effect: 'none',
   }))
 }

@@ -82,7 +82,7 @@ export function unknownTimeNotes(ranges: readonly TimeRange[], known: Facts): re
     .filter(({ name, most }) => most >= NOTABLE_MS && known[name] === undefined)
     .map(
       ({ name, least }) =>
-        `The history cannot tell the ${FACT_KINDS[name].label}, because it has only means, of up to ${durationText(least, 2)}. Add the ${name === 'longestPauseMs' ? 'GC logs' : 'logs'} of the servers to --from.`,
+        `The history does not show the ${FACT_KINDS[name].label}, because it has only means, of up to ${durationText(least, 2)}. Add the ${name === 'longestPauseMs' ? 'GC logs' : 'logs'} of the servers to --from.`,
     )
 }
 

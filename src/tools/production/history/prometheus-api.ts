@@ -78,7 +78,7 @@ export class PrometheusApi {
     if (!URL.canParse(scheme + rest) || /^[^?]*[{}]/.test(rest))
       throw this.#error(
         'BadConfigValue',
-        'this is no valid URL',
+        'this is not a valid URL',
         `Write 'http://prometheus:9090{job="zookeeper"}[14d]'.`,
       )
     this.#url = new URL(scheme + rest)
@@ -175,7 +175,7 @@ export class PrometheusApi {
       const cause: NodeJS.ErrnoException = error.cause instanceof Error ? error.cause : error
       const why = this.#quoted(cause.message || (cause.code ?? error.message))
       const mend = /certificate/i.test(why)
-        ? 'Check the host name, and name the file of your CA in NODE_EXTRA_CA_CERTS.'
+        ? 'Check the host name, and specify the file of your CA in NODE_EXTRA_CA_CERTS.'
         : 'Check the URL. For a ZooKeeper server, write host:port without http://.'
       throw this.#error('CannotConnect', `Prometheus does not answer: ${why}`, mend)
     }
@@ -202,7 +202,7 @@ export class PrometheusApi {
 
   #noPrometheus(code: ErrorCode, detail: string): ZktuneError {
     const piped = `${commandLine('curl -s', [this.#where])} | zktune … --from -`
-    const mend = `Name Prometheus, with its path prefix. For one ZooKeeper server, use host:port of the client port, or: ${piped}`
+    const mend = `Specify Prometheus, with its path prefix. For one ZooKeeper server, use host:port of the client port, or: ${piped}`
     return this.#error(code, `this URL has no query API of Prometheus${detail}`, mend)
   }
 

@@ -57,7 +57,7 @@ export function savedHistory(answers: readonly SavedAnswer[], input: HistoryInpu
   if (unnamed > 0)
     notes.push(`Warning: ${source} has ${counted(unnamed, 'result')} without the name of a metric. ${PLAIN_QUERY}`)
   if (!series.some((each) => nameOf(each.labels)[0]?.name === 'uptime') && series.some(hasUnevenSteps))
-    notes.push(`The steps of ${source} cannot tell short peaks of rates. Save it with a step of whole minutes.`)
+    notes.push(`The steps of ${source} are too coarse to show short load peaks. Save it with a step of whole minutes.`)
   return {
     source,
     series,

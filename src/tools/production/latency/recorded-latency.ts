@@ -8,6 +8,6 @@ export function recordedLatency(file: string, text: string): ObservedLatency | n
   const latency = jsonRecordIn(text)?.['latency'] ?? null
   const misfit = latency === null ? null : misfitIn(latency, LATENCY_SHAPE)
   if (misfit === null) return latency as ObservedLatency | null
-  const mend = 'Delete "latency", or save the figures again with zktune inspect --save.'
+  const mend = 'Delete "latency", or save the metrics again with zktune inspect --save.'
   throw new ZktuneError('DamagedFile', { where: file, what: `in "latency", ${misfit}`, mend })
 }

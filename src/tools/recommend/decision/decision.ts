@@ -91,7 +91,7 @@ function sharedEvidence(name: string, trials: TrialEvidence | null): readonly Pr
   const isUnrehearsed = trials?.isRehearsalCutShort === true && trials.isFinished !== true
   return [
     ...(whole === undefined ? [] : [adviceEvidence(whole)]),
-    ...(isUnrehearsed ? [{ kind: 'missing-test', why: 'the budget ended before its rehearsal' } as const] : []),
+    ...(isUnrehearsed ? [{ kind: 'missing-test', why: 'the budget ran out before its rehearsal' } as const] : []),
   ]
 }
 

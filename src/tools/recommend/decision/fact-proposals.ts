@@ -64,7 +64,7 @@ export function lintParts({ rule, key, from, to, why }: AppliedFix): ProposalPar
 /** A change reaches all servers, and the fix is made for the first one. */
 export function whyNotForAll({ key }: AppliedFix, deployment: Deployment | null): string | null {
   const values = new Set(deployment?.servers.map((server) => viewOf(server).line(key)?.value))
-  return values.size > 1 ? 'your servers have different values; zktune lint has the fix for each' : null
+  return values.size > 1 ? 'your servers have different values; zktune lint shows the fix for each' : null
 }
 
 function sizeOfferParts(offer: Offer & OfferFacts): ProposalParts {
@@ -143,7 +143,7 @@ function incidentFixParts(
   )
   if (server === null || changes.length === 0 || isOver || certainty === 'possible') return []
   const objection = changes.flatMap((change) => whyNotRaised(change, viewOf(server)) ?? [])[0] ?? null
-  const gain = `zktune doctor names this change among its steps for "${title}". It may leave the cause in place.`
+  const gain = `zktune doctor suggests this change for "${title}". It may not remove the cause.`
   const question = `Are the other steps of zktune doctor not enough? ${[...new Set(changes.map(priceOfFix))].join(' ')}`
   return [
     {

@@ -46,10 +46,10 @@ export function limitParts(
   const objections = [
     own?.kind === 'unknown' && `your value is unknown, because ${own.why}`,
     sizing.sizes.some(({ key }) => key === limit.key) &&
-      'the calculated size comes from production, and this figure from the benchmark',
+      'the calculated size comes from production, and this value only from the benchmark',
     own?.kind === 'known' &&
       own.source.kind !== 'start script' &&
-      'you have set it, and the figure comes from the benchmark, not from production',
+      'you have set it, and the suggested value comes from the benchmark, not from production',
   ]
   const objection = objections.find((each) => each !== false) ?? null
   return { source: 'rule', changes: [limit], gain: limit.why, basis: limit.basis, objection, isRequired: true }

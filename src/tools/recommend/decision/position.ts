@@ -54,7 +54,7 @@ function adviceOn(proposal: Proposal, doubt: Doubt | null, surroundings: Surroun
 /** @returns sentences; null: the gain is worthwhile, or it has no figure */
 function whyTooLittle(row: RaceRow): string | null {
   const { candidate, outcome } = row
-  if (outcome === 'no-gain' || outcome === 'loss') return 'The trials confirm no worthwhile gain.'
+  if (outcome === 'no-gain' || outcome === 'loss') return 'The trials did not confirm a worthwhile gain.'
   const gain = gainIn(row) ?? calculatedGainOf(candidate)
   return gain && !isWanted(candidate, gain) ? tooLittle(gain) : null
 }
@@ -78,7 +78,7 @@ function afterWholeAdvice(proposal: Proposal, whole: RaceRow, { copy, isVolumeKn
   const recommended = { position: 'recommended', reason, price } as const
   if (benefit === null) return recommended
   if (copy !== undefined && doubtsOf(copy, benefit.metric).some((part) => copy.figures[part].verdict === 'differs'))
-    return yourChoice(proposal, 'The copy differs from production. Does the gain hold for your load?')
+    return yourChoice(proposal, 'The test servers differ from production. Does the gain apply to your load?')
   const wasAim = benefit.isEstimate || whole.candidate.aims.some(({ metric }) => metric === benefit.metric)
   if (wasAim && gainOfAdvice(whole, benefit.metric)?.isConfirmed !== true)
     return yourChoice(proposal, 'The trials have not confirmed this gain. Do you want the change anyway?')

@@ -78,7 +78,7 @@ export function proposalOf(parts: ProposalParts, server: DeployedServer | null):
   const origin =
     price === null
       ? { source, why: gain }
-      : { source: 'offer' as const, why: `accepted offer ${name}. ${gain.replace(/\.$/, '')}` }
+      : { source: 'offer' as const, why: `accepted with --accept ${name}. ${gain.replace(/\.$/, '')}` }
   const fixes = changes.map(({ why, ...change }) =>
     proposedFix({ ...change, ...(why === undefined ? origin : { source, why }) }, server),
   )

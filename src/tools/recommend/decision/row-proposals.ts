@@ -127,7 +127,9 @@ export function coresOfTrials({ plan, host }: Pick<TrialResults, 'plan' | 'host'
 /** On shared cores, each server takes CPU time from the others. */
 function whyNotMembers(changes: readonly ValueChange[], { plan, objective, host }: TrialResults): string | null {
   const isByThroughput = objective.direction === 'raise' && changes.some(({ key }) => MEMBER_KEYS.includes(key))
-  return isByThroughput && sharesCores(plan, host.cores) ? 'throughput on shared cores cannot choose the members' : null
+  return isByThroughput && sharesCores(plan, host.cores)
+    ? 'test servers that share their cores cannot show the best number of servers'
+    : null
 }
 
 function calculatedParts(candidate: Candidate): ProposalParts {

@@ -64,7 +64,7 @@ function obstaclesOf(
     clientTls !== 'none' &&
       view.lacksDynamicFile &&
       `the server lines can open a plain port, and ${view.whyListUnknown}`,
-    isTied && `the variables of ${image?.name} cannot express its stages; mount a zoo.cfg, and name that file`,
+    isTied && `the variables of ${image?.name} cannot express its stages; mount a zoo.cfg, and specify that file`,
     changesLines &&
       view.isTrue('reconfigEnabled') &&
       'the server lines open the plain port, and the reconfig command needs it there; turn reconfigEnabled off first',

@@ -109,7 +109,8 @@ function priceIn(
   ratePerSecond: number | null,
 ): PricedChoice {
   const { concern, profile, gives } = choice
-  const { figures = [], because = 'no pair has ended' } = comparisons.find(({ arm }) => arm === profile) ?? {}
+  const { figures = [], because = 'no pair of trials was completed' } =
+    comparisons.find(({ arm }) => arm === profile) ?? {}
   const [throughput = null, writeLatency = null] = [CAPACITY, WRITE_LATENCY].map((name) =>
     figures.find(({ metric, pairs }) => metric === name && pairs >= THRESHOLDS.pairs.interval),
   )
@@ -117,7 +118,7 @@ function priceIn(
   if (trials.some(({ arm, errors }) => arm === profile && errors !== undefined))
     return unpriced(choice, 'requests failed')
   if (throughput.basis?.kind === 'shared-cores' || throughput.basis?.kind === 'missed-shares')
-    return unpriced(choice, 'the servers could not get equal shares of CPU')
+    return unpriced(choice, 'zktune could not give each server an equal CPU share')
   return {
     concern,
     profile,

@@ -50,7 +50,7 @@ export function candidatesForProduction(
     ({ source, settings }) => source !== 'own' || !Object.keys(settings).some((key) => key in remedied),
   )
   if (isBusy(today)) return open
-  const dismissal = `It is for more throughput, and your load uses less than ${percent(BUSY_SHARE, 2)} of today's.`
+  const dismissal = `It only raises the maximum throughput, and your load uses less than ${percent(BUSY_SHARE, 2)} of that.`
   return open.flatMap((candidate) => {
     if (candidate.source === 'repair' || candidate.source === 'disk') return []
     if (candidate.source === 'own') return asRemedy(candidate, plan)

@@ -87,7 +87,7 @@ async function compareWith(
   if (result === null || figures.length === 0)
     return unpriced(
       target,
-      result === null || result.partial ? TIME_OVER : (comparison?.because ?? 'no pair has ended'),
+      result === null || result.partial ? TIME_OVER : (comparison?.because ?? 'no pair of trials was completed'),
       tookMs,
     )
   const { securityCosts: costs = [], design, notes } = result

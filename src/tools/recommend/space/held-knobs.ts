@@ -23,7 +23,7 @@ const ON_OTHER_CORES =
   'its effect depends on the cores, and the test servers can use other cores than yours; add it with --knobs'
 const OTHER_JVMS = 'each value needs other JVMs and their warm-up; add it with --knobs'
 const SILENT_LEADER =
-  'with no, the leader of Apache ZooKeeper tells neither its counters nor its tree, so no rehearsal can check it'
+  'with no, the leader of Apache ZooKeeper reports neither its counters nor its tree, so no rehearsal can check it'
 /** Their effect in a trial is too small for that price. */
 const NEEDS_OTHER_JVMS: readonly string[] = ['jvm.heapMiB', 'jvm.gcThreads']
 

@@ -127,7 +127,7 @@ export async function runFinalMeasurements(
       : notMeasured(`servers and clients share ${counted(cores, 'core')}, so fewer servers look faster`)) ??
     (await inTime('losses', () => measurements.losses(plan, { lost, constraints }, limited)))
   const saturation = byHttp ?? (await inTime('knee', () => measurements.saturation(plan, limited)))
-  const security = notMeasured('add a profile such as --profile tls-client, which gets its cost in pairs of trials')
+  const security = notMeasured('add a profile such as --profile tls-client, to measure its cost in paired trials')
   return { recovery, losses, knee: saturation, ...(pricesSecurity && plan.clients.tls === 'none' && { security }) }
 }
 

@@ -281,7 +281,7 @@ function effectiveOptionFacts(option: JvmOption, view: ServerView): readonly Fac
   if (jvm !== null && jvm.heap.kind !== 'unknown' && jvm.heap.option === option) return []
   if (option.shown === HIDDEN) {
     const why = 'Java takes it for the main class and does not start, unless it is the value of the option before it'
-    return [{ ...optionFact(option, { kind: 'untestable', why }), name: 'word that is no option' }]
+    return [{ ...optionFact(option, { kind: 'untestable', why }), name: 'word that is not an option' }]
   }
   const name = optionName(option.text.reveal())
   const key = name.startsWith('-D') ? keyOfProperty(name.slice(2)) : null

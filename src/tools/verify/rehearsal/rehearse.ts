@@ -160,7 +160,7 @@ export function accountOf(
   const compared = differencesOf(change, run?.shown)
   const differences = compared.map(({ difference }) => confirmed(difference, run?.passed ?? null))
   const undoLimits = compared.flatMap(({ difference: { name }, undo }) =>
-    undo === null ? [] : `The old value of ${name} takes the change back only until ${undo.until}. ${undo.afterwards}`,
+    undo === null ? [] : `The old value of ${name} reverts the change only until ${undo.until}. ${undo.afterwards}`,
   )
   const findings = [
     ...(change.hasFiles ? [lintFindings(change)] : []),

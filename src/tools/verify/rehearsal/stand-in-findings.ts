@@ -12,11 +12,11 @@ import { HEARTBEATS, KERBEROS } from './request-names.ts'
 const STAND_INS: readonly (readonly [names: RegExp, warning: string])[] = [
   [
     /Store\.location$/,
-    'Test certificates stood in for your stores. Check their passwords, host names and authorities.',
+    'The rehearsal used test certificates instead of your stores. Check their passwords, host names and authorities.',
   ],
   [
     /^(java\.security\.auth\.login\.config|quorum\.auth\.enableSasl|authProvider\.)/,
-    'A test user with a password stood in for your JAAS file. Check its sections and users.',
+    'The rehearsal used a test user with a password instead of your JAAS file. Check its sections and users.',
   ],
   [/^server\./, 'The test servers had their own addresses. Check that your servers and clients reach the new ones.'],
 ]
@@ -50,9 +50,9 @@ export function standInFindings(
   if (hasKerberos && differences.some(({ name }) => MEMBERS_AND_LOGINS.test(name)))
     untested.push({
       name: KERBEROS,
-      reason: 'passwords stood in for Kerberos, which also checks hosts, principals and keytabs',
+      reason: 'the rehearsal used passwords instead of Kerberos, which also checks hosts, principals and keytabs',
     })
-  else if (hasKerberos) warnings.push('Passwords stood in for Kerberos.')
+  else if (hasKerberos) warnings.push('The rehearsal used passwords instead of Kerberos.')
   return { errors: [], untested, warnings }
 }
 

@@ -40,7 +40,7 @@ test('throttled ensembles take turns, and each counts only its own time', async 
     expect(trial.metrics['all.errors']).toBe(0)
     expect(phase?.use?.seconds).toBeLessThan(trial.tookMs / 1_000 - 1.8)
     for (const { cores } of phase?.use?.servers ?? []) expect(cores).toBeLessThan(0.17)
-    expect(benchAnswer(trial.result, arm.name)).toContain('shows no capacity')
+    expect(benchAnswer(trial.result, arm.name)).toContain('does not show its maximum throughput')
   }
 })
 

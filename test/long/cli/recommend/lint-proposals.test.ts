@@ -53,7 +53,7 @@ test('the headline names the file that changes', async () => {
   const unit = '[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground /etc/zk/zoo.cfg\n'
   const home = folderWith({ 'zk.service': unit, 'zoo.cfg': PLAIN })
   const { stdout } = await zktune('recommend', join(home, 'zk.service'), '--quick', '--output', join(home, 'advice'))
-  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/(Set|Remove|Change|Make 1 change) .*zoo.cfg/)
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/Turn on autopurge in zoo.cfg: old snapshots/)
 })
 
 test('takes the purge interval of a misspelled line', async () => {

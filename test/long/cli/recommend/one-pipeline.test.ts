@@ -24,7 +24,7 @@ test('every path names a missing voter first, and before any restart', async () 
   expect(JSON.parse(resumed.stdout)).toMatchObject({ trouble: measured.trouble })
   for (const { trouble, page, folder } of [quick, remote, measured]) {
     expect(trouble).toMatchObject([{ kind: 'missing-member', title: incidents[0]?.title }])
-    expect(page).toMatch(/^# Fix 1 problem of your ensemble first/)
+    expect(page).toMatch(/^# Fix 1 problem in your ensemble first/)
     expect((await zktune('report', folder)).stdout).toMatch(/^Fix 1 problem[^]* is missing/)
   }
   for (const { page } of [quick, measured])

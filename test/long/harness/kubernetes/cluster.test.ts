@@ -11,7 +11,7 @@ test('takes any name of a context, and no flag as the name of an object', () => 
   const context = 'ann@arn:aws:eks:eu-west-1:1:cluster/main'
   expect(parseClusterAddress(`k8s://shop/zk@${context}`)).toEqual({ namespace: 'shop', name: 'zk', context })
   for (const input of ['k8s://', 'k8s://shop/--all', 'k8s://a/b/c', 'k8s://shop@'])
-    expect(() => parseClusterAddress(input)).toThrow('no address')
+    expect(() => parseClusterAddress(input)).toThrow('not the address')
 })
 
 test('doctor is undecided without the right to forward, and names what it lacks', async () => {

@@ -108,7 +108,7 @@ const TROUBLES: Readonly<Record<string, ClientTrouble>> = {
     },
   },
   'a paused server': {
-    says: /server (?:stood|stands) still/,
+    says: /server (?:is )?stalled/,
     size: 1,
     async cause(ensemble, clients) {
       await connected(ensemble, clients, { timeoutMs: 5_000 })

@@ -55,7 +55,7 @@ describe('a saved answer of query_range', () => {
     const file = saved([series('znode_count', 0), series('fsynctime_count', 0), series('fsynctime_sum', 12_000)])
     expect((await inspectedFacts(file)).longestSyncMs?.value).toBe(longestMs)
     const { stderr } = await zktune('inspect', '--from', file)
-    expect(stderr.includes('cannot tell the longest sync')).toBe(longestMs === undefined)
+    expect(stderr.includes('does not show the longest sync')).toBe(longestMs === undefined)
   })
 
   test.each(['"isPartial":true', '"warnings":["a store is down"]'])('with %s gets a warning', async (field) => {
@@ -184,8 +184,8 @@ describe('several ensembles', () => {
 
   test.each([
     ['{job="other"}', '{job="zookeeper"}  3 servers'],
-    ['{job}', 'no valid selector'],
-    ['{job=~"("}', 'no valid selector'],
+    ['{job}', 'not a valid selector'],
+    ['{job=~"("}', 'not a valid selector'],
     ['[long]', 'a duration'],
   ])('cannot be selected with %s', async (ending, words) => {
     expect((await zktune('inspect', '--from', saved(knownHistory({ days: 1 })) + ending)).stderr).toContain(words)

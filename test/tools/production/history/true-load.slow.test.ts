@@ -173,7 +173,8 @@ test('the record is within 10 % of the true load, or says that it cannot tell', 
     ] as const
     for (const [name, truth] of truths) {
       const ratio = (facts[name]?.value ?? 0) / (world.busyFactor * truth)
-      const isUntold = name.endsWith('PerSecond') && notes.some((note) => note.includes('cannot tell short peaks'))
+      const isUntold =
+        name.endsWith('PerSecond') && notes.some((note) => note.includes('too coarse to show short load peaks'))
       if (isUntold && ratio < 1) continue
       expect(Math.abs(ratio - 1), `${name} is ${ratio} times the truth`).toBeLessThanOrEqual(0.1)
     }

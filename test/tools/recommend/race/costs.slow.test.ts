@@ -124,7 +124,7 @@ test('a heap and a collector race only after much time in collections', async ()
   expect([quiet.offered, quiet.screen.includes('was not a bottleneck')]).toEqual([[], true])
   const { offered, screen } = await raced([], { effects, gcShare: 0.15 }, APACHE)
   expect([offered, screen.includes('was not a bottleneck')]).toEqual([['heap-for-speed'], false])
-  expect(screen).toMatch(/ParallelGC .* no gain found/)
+  expect(screen).toMatch(/ParallelGC .* not recommended/)
 })
 
 test('a CPU limit answers the question about the cores, and a higher one is offered with its gain', async () => {

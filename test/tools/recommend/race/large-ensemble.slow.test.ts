@@ -45,7 +45,7 @@ test('the answer opens with the spikes of snapshots, and not with a peak through
     LARGE,
   )
   expect(made.filter((line) => line.startsWith('snapCount='))).toHaveLength(1)
-  expect(screen).toMatch(/^[^:]*: p99 with snapshots [\d.]+ instead of \d+ ms/)
+  expect(screen).toMatch(/^Set initLimit[^:]*:[^:]*With all changes: p99 with snapshots [\d.]+ instead of \d+ ms/)
   expect(screen).toMatch(/restart time/)
   expect(recommendation.race.rows.find(({ candidate }) => candidate.name === 'no-worker-pools')?.pairs).toEqual([])
 })

@@ -43,7 +43,7 @@ describe('a value of the user', () => {
 
   test('gets its row after few trials if it is harmless', async () => {
     const { screen, json } = await raced(HARMLESS, {})
-    expect(screen).toMatch(/remove globalOutstandingLimit=2000 same (same|unclear) keep yours/)
+    expect(screen).toMatch(/remove globalOutstandingLimit=2000 same (same|unclear) not recommended/)
     expect([json.ending?.kind, json.guided?.tried, json.trials <= 25]).toEqual([
       'fine',
       ['preAllocSize', 'globalOutstandingLimit'],
@@ -55,7 +55,7 @@ describe('a value of the user', () => {
     const effects = { 'maxBatchSize=20': [0.5], 'flushDelay=2': [2] } as const
     const { made, screen } = await raced(Object.keys(effects), { effects })
     expect(made).toEqual(['remove maxBatchSize'])
-    expect(screen).toMatch(/remove flushDelay=2 \w+ -50 % keep yours/)
+    expect(screen).toMatch(/remove flushDelay=2 \w+ -50 % not recommended/)
   })
 
   test.each([
@@ -78,7 +78,7 @@ describe('a value of the user', () => {
   test('that no trial reaches is calculated, and gets no pairs', async () => {
     const { json, screen, page } = await raced(['snapCount=3000000', 'preAllocSize=131072'], {})
     expect(json.trials).toBe(2)
-    expect(screen).toMatch(/^No change was tried.* remove snapCount=3000000 calculated keep yours/)
+    expect(screen).toMatch(/^No change was tried.* remove snapCount=3000000 calculated not recommended/)
     expect(page).toContain('a snapshot needs at least 1,500,000 writes, which no trial reaches')
   })
 
@@ -116,7 +116,7 @@ describe('a value of the user', () => {
       effects: (_, lines) => (lines.includes('snapCount=5000') ? { 'maxBatchSize=20': [0.5] } : 'fails'),
     })
     expect(made).toEqual(['remove maxBatchSize'])
-    expect(screen).toContain('remove snapCount=5000 - - failed')
+    expect(screen).toContain('remove snapCount=5000 - - not recommended remove snapCount=5000: a trial with it failed')
   })
 
   test('for threads loses its line after consent, and gets no number of the test machine', async () => {
@@ -201,14 +201,14 @@ describe('a known change', () => {
       { ...APACHE, accept: ['no-worker-pools', 'commit-batches'] },
     )
     expect(made).toEqual([...WORKER_LINES, FLUSHES].sort())
-    expect(screen).toMatch(/^Change [^:]+ in zoo.cfg: throughput 20,800 instead of 10,000 ops\/s/)
+    expect(screen).toMatch(/^Set [^:]+, and make 1 more change to zoo.cfg: throughput 20,800 instead of 10,000 ops\/s/)
   })
 
   test('gets no trial on the built-in engine, which says that first', async () => {
     const { json, screen } = await raced([], {})
     expect(json.trials).toBe(2)
     expect(screen).toMatch(
-      /^No change was tried.*Known gains on Apache ZooKeeper: no commit workers\..*--engine apache/,
+      /^No change was tried.*These changes can speed up Apache ZooKeeper: no commit workers\..*--engine apache/,
     )
   })
 
@@ -236,7 +236,7 @@ describe('a known change', () => {
     const [first = ''] = page.split('<details>')
     expect(first.split(/\s+/).length).toBeLessThanOrEqual(450)
     expect(first).toMatch(
-      /\+30 % \(95 % interval.*Lines: `maxBatchSize=5000`.*Why: More writes share.*Cost: .*only near full load.*## Conditions.*roll back.*## Offers/s,
+      /\+30 % \(95 % interval.*Lines: `maxBatchSize=5000`.*Why: More writes share.*Cost: .*only near full load.*## Conditions.*roll back.*## Optional changes/s,
     )
     expect(page.match(/13,000/g)).toHaveLength(1)
     expect(writtenFiles(recommendation, null).get('report.html')).toContain('Pair 3: +30 %')
@@ -299,7 +299,7 @@ describe('the confirmation', () => {
       { budget: '50' },
     )
     expect(made).toHaveLength(2)
-    expect(screen).toMatch(/globalOutstandingLimit=2000 \w+ \w+ keep yours/)
+    expect(screen).toMatch(/globalOutstandingLimit=2000 \w+ \w+ not recommended/)
   })
 
   test('of two large gains fits a small budget', async () => {
@@ -342,7 +342,7 @@ test('the smallest budget confirms a clear gain, and names the candidates withou
     { budget: '20' },
   )
   expect([made, json.trials <= 20, json.ending?.unfinished]).toEqual([['remove maxBatchSize'], true, ['search']])
-  expect(screen).toContain('remove globalOutstandingLimit=2000 - - not measured: no time')
+  expect(screen).toContain('remove globalOutstandingLimit=2000 - - not measured')
 })
 
 test('a file that fails goes to the wide search', async () => {

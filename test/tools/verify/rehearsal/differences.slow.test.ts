@@ -126,7 +126,7 @@ describe('not tested are', () => {
   test('a word among the options that is none', () => {
     const { notRehearsed } = accounted(zooCfg(THREE), zooCfg(THREE, 'hunter2'))
     expect(notRehearsed).toEqual([
-      { name: 'word that is no option', reason: expect.stringContaining('main class') as string },
+      { name: 'word that is not an option', reason: expect.stringContaining('main class') as string },
     ])
   })
 

@@ -68,7 +68,7 @@ async function publishedChecksum(url: string, options: ArchiveOptions): Promise<
   const checksum = checksumIn((await download(url, CHECKSUM_BYTES_MAX, options)).toString())
   if (checksum !== null) return checksum
   const mend = 'Check the address of the mirror, or give the checksum with --sha512.'
-  throw new ZktuneError('DamagedFile', { where: url, what: 'the answer is no SHA-512 checksum', mend })
+  throw new ZktuneError('DamagedFile', { where: url, what: 'the answer is not a SHA-512 checksum', mend })
 }
 
 async function download(url: string, bytesMax: number, { mirror, signal }: ArchiveOptions): Promise<Buffer> {

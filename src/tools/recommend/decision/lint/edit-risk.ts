@@ -78,7 +78,7 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   const value = to === null ? `without ${key}` : `with ${key}=${to}`
   return {
     kind: 'question',
-    question: `Do all servers and clients work ${value}? zktune explain ${key} has the risks.`,
+    question: `Do all servers and clients work ${value}? zktune explain ${key} lists the risks.`,
   }
 }
 

@@ -1,0 +1,96 @@
+/** The reason for one change, as a short clause for the headline. */
+import { harmOf, type Harm } from '../../../advice/lint/harm.ts'
+import { RULE_TEXTS, type RuleId } from '../../../advice/lint/rule-texts.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../advice/sizing/provision.ts'
+import { ownRowOf, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
+import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
+import { gainIn } from '../../../tools/recommend/race/row.ts'
+import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
+import type { AdvisedChange } from './advised-changes.ts'
+
+export const PURGE_KEY = 'autopurge.purgeInterval'
+
+const FULL_DISK = 'old snapshots will fill the disk'
+const NO_EFFECT = 'the current line does not work as written'
+
+/** Any other rule gets the clause of its harm. */
+const BY_RULE: Readonly<Partial<Record<RuleId, string>>> = {
+  'autopurge-disabled': FULL_DISK,
+  'purge-interval-long': 'with the current value, old snapshots can fill the disk between two purges',
+  'force-sync-off': 'a power failure can lose acknowledged writes',
+  'trust-empty-left-on': 'a server that has lost its snapshots would start with incomplete data',
+  'data-dir-volatile': 'a reboot can delete the data',
+  'data-without-volume': 'without it, a new container starts without the data',
+  'log-without-volume': 'without it, a new container starts without the latest writes',
+  'unknown-key': 'ZooKeeper ignores a setting that it does not know',
+  'duplicate-key': 'ZooKeeper uses only the last of several lines',
+  'init-window-too-short': 'the current limit is too short to copy the data',
+  'sync-window-too-short': 'with the current value, a short pause can start an election',
+  'min-session-below-two-ticks': 'with the current value, sessions of healthy clients can expire',
+  'max-session-below-failover-time': 'with the current value, sessions can expire during an election',
+  'flush-delay-long': 'each write waits for this delay',
+  'snapshot-at-every-write': 'with the current value, the server writes a snapshot after every write',
+  'read-batch-stale-reads': 'reads can miss acknowledged writes',
+  'nio-workers-too-few': 'one slow command can block all connections',
+  'max-client-cnxns-unlimited': 'without a limit, one client can use up all file descriptors',
+  'skip-acl': 'every client can read and change all znodes',
+  'digest-off': 'the servers cannot detect that their data differs',
+  'health-check-fails': 'the current health check never passes',
+}
+
+const BY_HARM: Readonly<Record<Exclude<Harm, 'other'>, string>> = {
+  'cannot-start': 'the server needs this change to run',
+  'loses-data': 'the current setting puts your data at risk',
+  'loses-quorum': 'the current setting puts the quorum at risk',
+}
+
+const TOO_SMALL: Readonly<Partial<Record<CalculatedSize['key'], string>>> = {
+  'jvm.heapMiB': 'the current size is too small for your data and clients',
+  'container.memoryMiB': 'the JVM needs more memory than the current limit allows',
+  'container.openFiles': 'the current limit is too low for your connections',
+  [VOLUME_KEY]: 'the current size is too small for the snapshots and logs',
+  [LOG_VOLUME_KEY]: 'the current size is too small for the transaction logs',
+  [PURGE_KEY]: 'with the current value, too many old snapshots pile up between two purges',
+  initLimit: 'the current limit is too short to copy the data',
+  maxClientCnxns: 'the current limit leaves no room for the clients of a failed server',
+  maxCnxns: 'the current limit leaves no room for the clients of a failed server',
+  size: 'the ensemble has too few voters to survive the required failures',
+}
+
+/** @param size the calculated size that the change sets; undefined: it sets none */
+export function changeReason({ proposal, lines }: AdvisedChange, size: CalculatedSize | undefined): string {
+  const { source, remedy } = proposal
+  const ofLint = lintReason(proposal)
+  const row = ownRowOf(proposal)
+  if (source === 'pin') return 'you asked for it with --pin'
+  if (lines.some(startsPurge)) return FULL_DISK
+  if (size?.verdict === 'too-small') return TOO_SMALL[size.key] ?? 'the current size is too small for your load'
+  if (ofLint !== null && (source === 'lint' || source === 'fix')) return ofLint
+  if (row !== null && gainIn(row) !== null) return 'the trials confirm a gain on the test servers'
+  if (remedy !== null) return 'it addresses a cause of the slow requests'
+  if (ofLint !== null) return ofLint
+  if (size?.verdict === 'larger-than-needed') return 'the current size is larger than your data and load need'
+  if (source === 'calculation') return 'the calculated sizes require it'
+  if (source === 'doctor') return 'the current value causes a problem on your servers'
+  if (source === 'lint') return 'the current value can slow down requests'
+  if (source === 'rule') return 'the trials show that the current limit is too low'
+  return proposal.basis === 'calculated' ? 'a calculation predicts a gain' : 'it did better in the trials'
+}
+
+export function startsPurge({ key, from, to }: ListedChange): boolean {
+  return key === PURGE_KEY && Number(to) > 0 && Number(from) <= 0
+}
+
+/** Null if the change ends no finding of lint. An automatic fix is named after its rule. */
+function lintReason({ source, name, findings: [first] }: DecidedProposal): string | null {
+  const rule = RULE_TEXTS.find(({ id }) => id === (source === 'fix' ? name : first?.rule))
+  if (rule === undefined) return null
+  const harm = harmOf(first ?? { rule: rule.id, severity: rule.severity })
+  const own = BY_RULE[rule.id]
+  if (own !== undefined) return own
+  if (harm !== 'other') return BY_HARM[harm]
+  if (rule.enforcement === 'silent' || rule.enforcement === 'warning-log') return NO_EFFECT
+  return rule.enforcement === 'advice'
+    ? `the current setting is risky or slow (lint rule ${rule.id})`
+    : `the server can fail with the current setting (lint rule ${rule.id})`
+}

@@ -1,0 +1,96 @@
+/** The most important change of a recommendation: what to do, and why. */
+import { listed } from '../../../base/kernel/list-text.ts'
+import { counted } from '../../../base/text/numbers.ts'
+import { isDanger } from '../../../advice/lint/harm.ts'
+import { findKnob } from '../../../config/catalogue/catalogue.ts'
+import { partOf } from '../../../config/deployment/change-keys.ts'
+import { ACCEPT_FLAG } from '../../../config/deployment/offer.ts'
+import { ownRowOf } from '../../../tools/recommend/decision/proposal.ts'
+import type { Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
+import { isDeadLine, type ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
+import { gainIn } from '../../../tools/recommend/race/row.ts'
+import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
+import { changeText, sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
+import { capitalised } from '../../document/text.ts'
+import { worstHarmOf, type AdvisedChange } from './advised-changes.ts'
+import { PURGE_KEY, startsPurge } from './change-reason.ts'
+
+const NAMED_KEYS_MAX = 3
+
+/** Each line counts once, although two proposals can set it. The most important change is the first. */
+export function byImportance(advised: readonly AdvisedChange[], { sizing }: Recommendation): readonly AdvisedChange[] {
+  const ranks: readonly ((change: AdvisedChange) => boolean)[] = [
+    ({ proposal }) => worstHarmOf(proposal) !== 'other',
+    ({ proposal }) => proposal.findings.some(isDanger),
+    (change) => sizeOf(change, sizing)?.verdict === 'too-small' && !isPurge(change),
+    ({ proposal }) => proposal.remedy !== null,
+    isPurge,
+    hasMeasuredGain,
+    ({ proposal }) => proposal.source !== 'pin',
+    () => true,
+  ]
+  const rankOf = (change: AdvisedChange): number => ranks.findIndex((holds) => holds(change))
+  return advised
+    .toSorted((one, other) => rankOf(one) - rankOf(other))
+    .filter(({ lines }, at, all) => lines.some((line) => !all.slice(0, at).some((each) => each.lines.includes(line))))
+}
+
+function isPurge({ lines }: AdvisedChange): boolean {
+  return lines.some(({ key }) => key === PURGE_KEY)
+}
+
+export function hasMeasuredGain({ proposal }: AdvisedChange): boolean {
+  const row = ownRowOf(proposal)
+  return row !== null && gainIn(row) !== null
+}
+
+/** The calculated size that the change sets. */
+export function sizeOf({ lines }: AdvisedChange, sizing: Recommendation['sizing']): CalculatedSize | undefined {
+  return sizing?.sizes.find(({ key }) => lines.some((line) => line.key === key))
+}
+
+/** An imperative clause. @param file null: the clause does not say where */
+export function actionText(lines: readonly ListedChange[], file: string | null): string {
+  const place = (word: string): string => (file === null ? '' : ` ${word} ${file}`)
+  const [first] = lines
+  const keys = lines.map(({ key }) => key)
+  if (first === undefined || keys.length > NAMED_KEYS_MAX)
+    return `Change ${counted(keys.length, 'setting')}${place('in')}`
+  if (keys.length === 1) return singleActionText(first, place)
+  const dead = lines.find(isDeadLine)
+  const live = lines.find(({ to }) => to !== null)
+  if (keys.length === 2 && dead !== undefined && live !== undefined)
+    return `Replace ${nameOf(dead.key)} with ${nameOf(live.key)}${place('in')}`
+  return live === undefined
+    ? `Remove ${listed(keys.map(nameOf))}${place('from')}`
+    : `Change ${listed(keys.map(nameOf))}${place('in')}`
+}
+
+function singleActionText(change: ListedChange, place: (word: string) => string): string {
+  const { key, from, to } = change
+  const part = partOf(key)
+  if (part?.part === 'volume') return `Add ${changeText(change)}${place('in')}`
+  if (part !== null) return capitalised(changeText(change))
+  if (to === null) return `Remove ${key}${place('from')}`
+  if (startsPurge(change)) return `Turn on autopurge${place('in')}`
+  if (sizeName(key) !== key) {
+    const direction = Number(to) > Number(from) ? 'Raise' : 'Lower'
+    return `${from === null ? 'Set' : direction} ${nameOf(key)} to ${sizeValue(key, Number(to))}${place('in')}`
+  }
+  // Any other value can be long, or a password.
+  const isNumber = /^\d+$/.test(to) && findKnob(key)?.unit !== undefined
+  return isNumber ? `Set ${key}=${to}${place('in')}` : `Change ${key}${place('in')}`
+}
+
+function nameOf(key: string): string {
+  if (key === 'size') return 'the number of voters'
+  if (key === 'container.openFiles') return 'the limit of open files'
+  return partOf(key)?.name ?? (sizeName(key) === key ? key : `the ${sizeName(key)}`)
+}
+
+/** Empty if the written files have all these changes. */
+export function acceptNote(changes: readonly AdvisedChange[]): string {
+  const count = changes.filter(({ proposal }) => proposal.decision === 'offered').length
+  if (count === 0) return ''
+  return ` (${changes.length === 1 ? '' : `${count} `}${count === 1 ? 'needs' : 'need'} ${ACCEPT_FLAG})`
+}
