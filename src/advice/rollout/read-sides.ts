@@ -44,7 +44,7 @@ export function readSides(
     const view = [...old, ...next].find((each) => !hasWholeList(each)) ?? old[0]
     return noPlan(
       `The server list may change, and that of ${view.name} is not complete: ${view.whyListUnknown ?? 'a line is invalid'}.`,
-      'Name files with all server lines. The conf command shows those of a running server.',
+      'Specify files with all server lines. The conf command shows those of a running server.',
     )
   }
   const [was, is] = [old, next].map(([{ files }]) => files.container?.replicaCount ?? null)

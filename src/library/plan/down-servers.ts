@@ -42,18 +42,18 @@ export async function downServers(
   const isKnown = hasKnownList(sides.before)
   if (verdict.areServing && (!isKnown || verdict.servers.length === listed.length)) return []
   if (!isKnown)
-    return doubt(`not all servers serve, and ${before.name} lacks their list`, 'Name files with all server lines.')
+    return doubt(`not all servers serve, and ${before.name} lacks their list`, 'Specify files with all server lines.')
   const serving = verdict.servers.filter(({ role }) => isServingRole(role))
   if (!serving.some(({ role }) => role === 'leader'))
     return doubt(
       'none of these servers leads',
-      'Name all servers. If they have no quorum, zktune doctor finds the cause in their logs.',
+      'List all servers. If they have no quorum, zktune doctor finds the cause in their logs.',
     )
   const other = serving.find(({ id }) => id === null || !listed.includes(id))
   if (other !== undefined)
     return doubt(
-      `${other.name} does not tell an id of ${before.name}`,
-      'Name the files of today first. If they are right, add conf to 4lw.commands.whitelist.',
+      `${other.name} does not report a server id that is listed in ${before.name}`,
+      'Put the current files first. If they are right, add conf to 4lw.commands.whitelist.',
     )
   const down = sides.before.members.servers.filter(({ id }) => !serving.some((server) => server.id === id))
   const staying = down.filter((line) =>
@@ -62,7 +62,7 @@ export async function downServers(
   return staying.length > 0 && down.length > verdict.servers.length - serving.length
     ? doubt(
         `no answer comes from ${serversText(idsOf(down))}, and an address is missing`,
-        'Name every server, also a dead one.',
+        'List every server, even a dead one.',
       )
     : idsOf(down)
 }

@@ -73,5 +73,5 @@ function noteChanges(earlier: Production, now: Facts, { progress }: Caller): voi
   })
   if (changed.length === 0) return
   const labels = changed.map((name) => FACT_KINDS[name].label).join(', ')
-  progress.note(`Warning: the inputs of --from have changed (${labels}). This run keeps the earlier figures.`)
+  progress.note(`Warning: the inputs of --from have changed (${labels}). This run keeps the earlier values.`)
 }

@@ -73,8 +73,8 @@ export function connectStringOf(inputs: readonly string[]): string {
     if (other === undefined) return cluster
     throw new ZktuneError('UsageConflict', {
       where: other,
-      what: `${cluster} names the servers already`,
-      mend: 'Name only one of them.',
+      what: `${cluster} already specifies the servers`,
+      mend: 'Specify only one of them.',
     })
   }
   const hosts = inputs.filter(isAddress).flatMap((input) => input.replace(/\/.*/, '').split(','))
@@ -168,7 +168,7 @@ function checkFlags(flags: ProductionFlags, hasServers: boolean, { settings }: C
       refuse(flag, 'this flag is for running servers, and --from has no address', 'Add --from host:port, or remove it.')
   }
   for (const input of flags.from ?? []) {
-    if (input.trim() === '') refuse('--from', 'the value is empty', 'Name a file, a folder or host:port.')
+    if (input.trim() === '') refuse('--from', 'the value is empty', 'Specify a file, a folder or host:port.')
   }
 }
 
@@ -263,9 +263,9 @@ async function askedServers(
   for (const { endpoint, host, silence, counters, notes } of running.reports) {
     if (silence !== null && unready.some(({ name }) => name === host)) continue
     if (silence !== null)
-      caller.progress.note(`Warning: ${endpoint} is not in the figures of production. ${notes[0] ?? ''}`)
+      caller.progress.note(`Warning: ${endpoint} is not included in the production metrics. ${notes[0] ?? ''}`)
     else if (counters === null) {
-      const fix = 'Add mntr to 4lw.commands.whitelist, or name --admin-port or --metrics-port.'
+      const fix = 'Add mntr to 4lw.commands.whitelist, or specify --admin-port or --metrics-port.'
       caller.progress.note(
         `Warning: ${endpoint} allows only srvr, so its data size and watches are unknown. Fix: ${fix}`,
       )

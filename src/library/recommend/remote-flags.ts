@@ -59,7 +59,7 @@ export function remoteProblems(flags: RecommendFlags): Problem[] {
   else if ((flags.connect || connectStringOf(flags.from ?? [])) === '')
     problem('--engine remote', '--from or --connect is required', 'Add --from host:port,host:port.')
   if (flags.connect !== undefined && connectStringOf(flags.from ?? []) !== '')
-    problem('--from', '--connect names the servers already', 'Give their addresses only once.')
+    problem('--from', '--connect already specifies the servers', 'Give their addresses only once.')
   for (const name of OF_A_SEARCH.filter(isGiven)) {
     const what = 'this flag is for a search, which needs to restart the servers with other settings'
     problem(`--${dashed(name)}`, what, 'Remove it, or use --engine apache or builtin.')

@@ -31,7 +31,7 @@ export function securityTargets(
         code: 'UsageConflict',
         where: '--profile',
         what: `with --quick, ${name} describes new servers, and ${files.name} describes yours`,
-        mend: 'Name only one of them. With your files, --profile only adds TLS or SASL, such as --profile tls-client.',
+        mend: 'Specify only one of them. With your files, --profile only adds TLS or SASL, such as --profile tls-client.',
       })
     return goal === null || first === undefined ? [] : targetOf(goal, [first, ...others], LOCAL_FILES)
   })

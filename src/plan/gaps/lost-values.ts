@@ -36,8 +36,8 @@ export function lostValues(statements: readonly Statement[], effective: ValueTex
       const isMeant = (isBase && winner.origin.kind === 'profile') || winner.origin.kind === 'flag'
       const mend =
         winner.origin.kind === 'profile'
-          ? 'Name the profile that should win last.'
-          : 'Change the file, or use --set, which wins over it.'
+          ? 'Put the profile that should win last.'
+          : 'Change the file, or use --set, which overrides it.'
       return [
         {
           kind: isMeant ? 'replaced' : 'overridden',

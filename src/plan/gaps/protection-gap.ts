@@ -10,13 +10,13 @@ function textsOf(gap: ProtectionGap): Pick<PlanGap, 'key' | 'what' | 'mend'> {
     case 'unused-tls':
       return {
         key: 'TLS',
-        what: 'the file offers TLS, but the test clients connect without it',
+        what: 'the file enables TLS, but the test clients connect without it',
         mend: `Add --profile ${gap.profile}.`,
       }
     case 'unused-login':
       return {
         key: 'SASL',
-        what: 'the file offers SASL logins, but the test clients do not log in',
+        what: 'the file enables SASL logins, but the test clients do not log in',
         mend: `Add --profile ${gap.profile}.`,
       }
     case 'replaced-kerberos':

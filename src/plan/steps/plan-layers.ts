@@ -427,7 +427,7 @@ export class PlanLayers {
       remark(
         unknown.map(({ key }) => key).join(', '),
         `some values are unknown, so the run uses ${used.join(', ')}`,
-        'Name a file that has the real values.',
+        'Specify a file that has the real values.',
       )
     }
     const others = server.knowledge.others ?? server.jvm?.others ?? null

@@ -90,8 +90,8 @@ function distortionsOf(result: BenchResult): readonly Distortion[] {
     share !== null && { brief: 'other programs ran', what: otherProgramsText(share), fix: 'stop other programs' },
     ...coldServers(result),
     hasPauses(result) && {
-      brief: 'the machine stood still at times',
-      what: `the whole machine stood still (${pausesText(result) ?? ''})`,
+      brief: 'the machine stalled at times',
+      what: `the whole machine stalled (${pausesText(result) ?? ''})`,
       fix: canBeDisk ? 'another machine, or --data-dir /dev/shm if disk load causes the pauses' : 'another machine',
     },
     overloaded.length > 0 && {
@@ -140,7 +140,7 @@ export function phaseNotes(phase: PhaseResult, all: readonly PhaseResult[]): rea
     ...(judgedPhases(all).includes(phase) || caveats.length === 0
       ? caveats
       : ['results vary, as is normal under high load']),
-    ...(cutSeconds > 0 ? [`the first ${cutSeconds.toFixed(1)} s are cut as warm-up`] : []),
+    ...(cutSeconds > 0 ? [`the first ${cutSeconds.toFixed(1)} s are excluded as warm-up`] : []),
     ...(sending === null || sending.unsent === 0 ? [] : [`${counted(sending.unsent, 'request')} never sent`]),
   ]
 }

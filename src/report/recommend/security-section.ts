@@ -38,7 +38,7 @@ export function securitySection(
   const cost = costCommand(plan, rules)
   return [
     paragraph(
-      `The starting file leaves ${counted(risks.length, 'security risk')} open${risks.length > SHOWN_MAX ? '. The worst are' : ''}:`,
+      `Your file leaves ${counted(risks.length, 'security risk')} open${risks.length > SHOWN_MAX ? '. The worst are' : ''}:`,
     ),
     list(shown),
     paragraph('All risks and their fixes:'),

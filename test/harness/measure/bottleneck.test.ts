@@ -237,9 +237,9 @@ describe('latency that is not that of the configuration', () => {
     expect(unstable({ otherShare: 0.4 })).toContain('stop other programs')
     expect(unstable({})).not.toContain('stop other programs')
     expect(unstable(PAUSES)).not.toContain('stop other programs')
-    expect(unstable(PAUSES)).toContain('the machine stood still')
+    expect(unstable(PAUSES)).toContain('the machine stalled')
     expect(warningsOf(runOf({ machine: PAUSES })).join()).toContain(
-      'the whole machine stood still (80 pauses of up to 11 ms, 8 % of the time)',
+      'the whole machine stalled (80 pauses of up to 11 ms, 8 % of the time)',
     )
   })
 })

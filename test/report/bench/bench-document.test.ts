@@ -88,7 +88,7 @@ describe('the full report of a bench', () => {
       ]),
       PLAIN,
     ).replaceAll(/\n +/g, ' ')
-    expect(text).toContain('full load: unstable: it rose by 12 %; the first 1.5 s are cut as warm-up\n')
+    expect(text).toContain('full load: unstable: it rose by 12 %; the first 1.5 s are excluded as warm-up\n')
     expect(text).toContain(
       '70 % of full load: load generator overloaded: it used 97 % of a core; 1,234 requests never sent\n',
     )

@@ -438,7 +438,7 @@ export const ACCESS_SETTINGS = knobRecords([
       property: 'zookeeper.sasl.serverconfig',
       source: 'server/ZooKeeperSaslServer.java#LOGIN_CONTEXT_NAME_KEY',
     },
-    builtin: honoured('names the section of the JAAS file that contains the SASL users'),
+    builtin: honoured('selects the section of the JAAS file that contains the SASL users'),
     rollout: changeClientIdentity,
   },
   {
@@ -468,7 +468,7 @@ export const ACCESS_SETTINGS = knobRecords([
       note: 'A JVM property; a line in zoo.cfg has no effect.',
       source: 'Environment.java#JAAS_CONF_KEY',
     },
-    builtin: honoured('names the JAAS file with the SASL users (DigestLoginModule)'),
+    builtin: honoured('sets the JAAS file with the SASL users (DigestLoginModule)'),
     rollout: changeLoginProvider,
   },
   {
@@ -567,7 +567,7 @@ export const ACCESS_SETTINGS = knobRecords([
       summary: 'The section of the JAAS file for connections to other servers.',
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_LEARNER_SASL_LOGIN_CONTEXT',
     },
-    builtin: honoured('names the section of the JAAS file with the user name and password for other servers'),
+    builtin: honoured('selects the section of the JAAS file with the user name and password for other servers'),
     rollout: changeQuorumLogin,
   },
   {
@@ -580,7 +580,7 @@ export const ACCESS_SETTINGS = knobRecords([
       summary: 'The section of the JAAS file for connections from other servers.',
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_SERVER_SASL_LOGIN_CONTEXT',
     },
-    builtin: honoured('names the section of the JAAS file with the users whom other servers can log in as'),
+    builtin: honoured('selects the section of the JAAS file with the users whom other servers can log in as'),
     rollout: changeQuorumLogin,
   },
   {

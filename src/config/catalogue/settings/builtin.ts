@@ -83,7 +83,7 @@ export const BUILTIN_SETTINGS = knobRecords([
     group: 'zktune',
     type: 'path',
     builtin: honoured(
-      'names a file with the SASL users, one user:password a line, which only the user that runs the server may read',
+      'sets a file with the SASL users, one user:password per line, which only the user that runs the server may read',
     ),
     rollout: changeClientIdentity,
   },

@@ -110,7 +110,7 @@ export const METRICS_SETTINGS = knobRecords([
       source:
         'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
     },
-    builtin: honoured('offers /metrics over HTTPS, with or without httpPort'),
+    builtin: honoured('serves /metrics over HTTPS, with or without httpPort'),
     rollout: moveMonitoring,
   },
   {

@@ -182,7 +182,7 @@ test('the checks of a plan for more pods on another port need no forward by hand
 test.each([
   ['doctor --from k8s://shop', 'Use k8s://shop/zk@staging or k8s://shop/other@staging'],
   ['doctor k8s://shop/zoo', 'no pods of zoo'],
-  ['doctor --from k8s://shop/zk --from k8s://shop/other', 'names the servers already'],
+  ['doctor --from k8s://shop/zk --from k8s://shop/other', 'already specifies the servers'],
   ['inspect --from k8s://shop/zk --can-stop 1', 'lacks the right'],
   ['doctor --from k8s://shop/other', 'there is nothing to read. Not read: load'],
   ['diff --from k8s://shop/zk', 'lacks the right'],
