@@ -89,7 +89,7 @@ export interface ServerFootprint {
   /** Size of each file of the transaction log without preallocated space, by path. */
   readonly logBytes: Readonly<Record<string, number>>
   /** Size of each snapshot, the newest first. */
-  readonly snapshotBytes: readonly number[]
+  readonly snapshots: readonly { readonly bytes: number; readonly ageMs: number }[]
 }
 
 /** A fault of a disk, until its end. */

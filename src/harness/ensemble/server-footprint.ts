@@ -17,7 +17,7 @@ export async function footprintOf(pid: number, paths: ServerPaths, dataFolder: s
     .toSorted((one, other) => other.mtimeMs - one.mtimeMs)
   return {
     logBytes: Object.fromEntries(logs.map((path) => [path, usedBytes(path)])),
-    snapshotBytes: snapshots.map(({ size }) => size),
+    snapshots: snapshots.map(({ size, mtimeMs }) => ({ bytes: size, ageMs: Date.now() - mtimeMs })),
     memoryBytes: await proportionalMemoryBytes(pid),
   }
 }

@@ -1,7 +1,7 @@
 /** At an ordinary rate, a trial would end long before the next snapshot. So it forces one, under load. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { untilAborted } from '../../../base/io/until-aborted.ts'
-import type { ServerControl } from '../../ensemble/ensemble.ts'
+import type { ServerControl, ServerFootprint } from '../../ensemble/ensemble.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 import { machineMs } from '../../load/machine-clock.ts'
 import type { GeneratorPool, PoolPhase } from '../generators/generator-pool.ts'
@@ -38,8 +38,19 @@ export async function forceSnapshot(
     return { durationMs, endMs: machineMs() }
   }
   const [{ durationMs, endMs }] = await Promise.all([write(), load()])
-  const [sizeBytes = null] = (await control.footprint(server)).snapshotBytes
+  const { snapshots } = await control.footprint(server)
+  const sizeBytes = forcedSize(snapshots, machineMs() - (endMs - durationMs))
   return { sizeBytes, durationMs, latencyUs: latencyBetween(recorded, endMs - durationMs, endMs) }
+}
+
+/**
+ * The server can have begun a snapshot of its own, which is then the newest file but not complete.
+ *
+ * @param sinceMs the time since the forced snapshot began
+ */
+export function forcedSize(snapshots: ServerFootprint['snapshots'], sinceMs: number): number | null {
+  const recent = snapshots.filter(({ ageMs }, at) => at === 0 || ageMs <= sinceMs)
+  return recent.length === 0 ? null : Math.max(...recent.map(({ bytes }) => bytes))
 }
 
 /** An interval has the replies that arrived in it, so the one after the end has the requests that waited until then. */

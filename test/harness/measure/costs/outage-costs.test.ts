@@ -105,7 +105,7 @@ test('a restart reads one full log and replays the mean one, in place of those o
   const logBytes = { 'a/log.f': 2e6, 'a/log.100': 1e6, 'a/log.1': 9e6 }
   const control = {
     probe: (_: number, kind: string) => Promise.resolve(kind === 'log-scan' ? 0.002 : 0.01),
-    footprint: () => Promise.resolve({ memoryBytes: null, snapshotBytes: [], logBytes }),
+    footprint: () => Promise.resolve({ memoryBytes: null, snapshots: [], logBytes }),
   }
   const servers = { kind: 'apache', control, counters: () => Promise.resolve(new Map()) } as const
   const log = new ProductionLog(planWith({}, { snapCount: '900000' }), servers, 100)
