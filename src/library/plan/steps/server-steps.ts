@@ -1,5 +1,8 @@
 /** The steps that fit the user's servers to this machine, and report each fact that the test servers lack. */
 import { availableParallelism } from 'node:os'
+import { InvalidInput, type Problem } from '../../../base/kernel/problems.ts'
+import { counted } from '../../../base/text/numbers.ts'
+import type { StateScale } from '../../../plan/model/server-state.ts'
 import { LOCAL_FILES } from '../../../files/local-files.ts'
 import { assignmentText, readAssignment, SET } from '../../../plan/profiles/assignments.ts'
 import { byAll, originParts, withOriginsMapped, settingOrigin } from '../../../plan/model/origin.ts'
@@ -61,8 +64,29 @@ export function reportProtection(plan: RunPlan, { config = null }: StepInputs): 
   return withProtectionGaps(plan, config, LOCAL_FILES)
 }
 
-export function fitState(plan: RunPlan): RunPlan {
-  return fittedHere(plan)
+/** The latency of a smaller tree does not answer a question about `--tree`. `recommend` calculates its sizes for the whole tree. */
+export function fitState(plan: RunPlan, { purpose, flags }: StepInputs): RunPlan {
+  const fitted = fittedHere(plan)
+  const scale = fitted.state?.scale
+  const isTreeAsked = flags.tree !== undefined && (purpose === 'bench' || purpose === 'compare')
+  if (!isTreeAsked || scale === undefined || scale.limit === 'open files') return fitted
+  throw new InvalidInput([treeProblem(scale, fitted)])
+}
+
+function treeProblem({ limit, full }: StateScale, { state, voters, observers }: RunPlan): Problem {
+  const wanted = counted(full.tree?.znodes ?? 0, 'znode')
+  const servers = counted(voters + observers, 'server')
+  const smaller = `Use a tree of at most ${counted(state?.tree?.znodes ?? 0, 'znode')}`
+  return {
+    code: 'UsageConflict',
+    where: '--tree',
+    ...(limit === 'zktune'
+      ? { what: `${wanted} with their watches and sessions are more than zktune supports`, mend: `${smaller}.` }
+      : {
+          what: `this machine has too little ${limit} for ${servers} with ${wanted}`,
+          mend: `${smaller}, a larger machine, or --hosts.`,
+        }),
+  }
 }
 
 export function chooseInstallation(plan: RunPlan, { flags, release = null }: StepInputs): RunPlan {
