@@ -3,6 +3,7 @@
  * the servers need yet more time to settle. An ensemble is idle while another one is measured.
  */
 import { sum } from 'simple-statistics'
+import { assert } from '../../base/kernel/assert.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { HEAP_DEFAULT_MIB } from '../../plan/model/jvm-options.ts'
 import type { PlannedSetting, RunPlan } from '../../plan/model/plan.ts'
@@ -13,6 +14,11 @@ import { openEnsemble } from '../ensemble/open-ensemble.ts'
 import type { CostName, CostSubject } from '../measure/costs/cost-metrics.ts'
 import type { Machine } from '../measure/machine/machine-check.ts'
 import type { OpenOptions } from '../measure/run/run-bench.ts'
+import {
+  openStandingSessions,
+  type StandingOptions,
+  type StandingSessions,
+} from '../measure/generators/standing-sessions.ts'
 import { runTrial, type Trial, type TrialOptions, type TrialRunner } from './trial.ts'
 
 /** The rest is for the load generators and the page cache. */
@@ -37,6 +43,8 @@ interface Kept {
   readonly ensemble: Ensemble
   /** The options of the running trial, whose callbacks get the events; null between trials. */
   user: OpenOptions | null
+  /** Millions of watches take longer to set than a trial. Absent until the first trial has opened them. */
+  standing?: StandingSessions | null
   isWarm: boolean
   hasLostServer: boolean
 }
@@ -79,7 +87,11 @@ export class KeptEnsembles implements AsyncDisposable {
   async run(name: string, plan: RunPlan, options: TrialOptions, tryOnce: TrialRunner = runTrial): Promise<Trial> {
     let isUsable = false
     try {
-      const trial = await tryOnce(plan, { ...options, opens: (own, given) => this.#lend(name, own, given) })
+      const trial = await tryOnce(plan, {
+        ...options,
+        opens: (own, given) => this.#lend(name, own, given),
+        opensStanding: (own, _, given) => this.#lendStanding(name, own, given),
+      })
       isUsable = trial.kind === 'measured'
       return trial
     } finally {
@@ -125,6 +137,13 @@ export class KeptEnsembles implements AsyncDisposable {
     })
   }
 
+  async #lendStanding(name: string, plan: RunPlan, options?: StandingOptions): Promise<StandingSessions | null> {
+    const kept = this.#kept.get(name)
+    assert(kept !== undefined, 'a trial opens its ensemble first')
+    const standing = (kept.standing ??= await openStandingSessions(plan, kept.ensemble, options))
+    return standing && { ...standing, [Symbol.asyncDispose]: () => Promise.resolve().then(standing.check) }
+  }
+
   async #start(name: string, plan: RunPlan, options: OpenOptions): Promise<Kept> {
     const ensemble = await this.#open(plan, {
       ...options,
@@ -142,6 +161,8 @@ export class KeptEnsembles implements AsyncDisposable {
   async #stop(name: string): Promise<void> {
     const kept = this.#kept.get(name)
     this.#kept.delete(name)
+    // A trial has reported the loss of these sessions if it mattered.
+    await Promise.allSettled([kept?.standing?.[Symbol.asyncDispose]()])
     await kept?.ensemble.stop()
   }
 }

@@ -128,6 +128,7 @@ export interface TrialOptions extends Pick<
   | 'onLeftBehind'
   | 'probesDisks'
   | 'opens'
+  | 'opensStanding'
   | 'hosts'
   | 'readFacts'
   | 'pacing'
@@ -277,6 +278,7 @@ class TrialWatch {
       ...(hosts === undefined ? {} : { hosts }),
       costs: askedCosts(options),
       checkPace: BESIDE_MEASUREMENT,
+      opensStanding: options.opensStanding,
       readFacts: options.readFacts,
       pacing: options.pacing,
       hasColdJvms: options.hasColdJvms,

@@ -16,7 +16,12 @@ const USUAL_PATH_BYTES = 40
 
 type Servers = Pick<Ensemble, 'hosts' | 'chroot' | 'tls' | 'sasl' | 'digest' | 'kind'>
 
-interface StandingOptions {
+export interface StandingSessions extends AsyncDisposable {
+  /** @throws ZktuneError ServerFailed if their process has ended */
+  readonly check: () => void
+}
+
+export interface StandingOptions {
   readonly signal?: AbortSignal | undefined
   /** Null or absent: on this machine. */
   readonly places?: GeneratorPlaces | null | undefined
@@ -35,7 +40,7 @@ export async function openStandingSessions(
   plan: RunPlan,
   ensemble: Servers,
   { signal = new AbortController().signal, places, onOpening }: StandingOptions = {},
-): Promise<AsyncDisposable | null> {
+): Promise<StandingSessions | null> {
   const tasks = tasksOf(plan, ensemble)
   if (tasks.length === 0) return null
   onOpening?.('opening idle sessions and setting their watches')
@@ -57,6 +62,9 @@ export async function openStandingSessions(
   const failures: unknown[] = []
   for (const { generator } of processes) void generator.ended.then((error) => failures.push(error))
   return {
+    check: () => {
+      if (failures.length > 0) throw endedEarly(failures[0])
+    },
     [Symbol.asyncDispose]: async () => {
       const [cause] = failures
       // Only running servers outlive the sessions.

@@ -90,6 +90,8 @@ export interface RunBenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit
   readonly readFacts?: ReadFacts | undefined
   /** Opens the ensemble of the plan. Default: a fresh one. */
   readonly opens?: (plan: RunPlan, options: OpenOptions) => Promise<Ensemble>
+  /** Opens the idle sessions and their watches. Default: new ones for each run. */
+  readonly opensStanding?: typeof openStandingSessions | undefined
   /** Number of followers to stop before the load begins. Default 0. */
   readonly losses?: number
   /** Kills the leader of each ensemble after all phases, and measures the write outage. Default false. */
@@ -264,7 +266,8 @@ async function measureRun(
   await loseFollowers(ensemble, options.losses ?? 0)
   options.onBooted?.(ensemble)
   const onOpening = (phase: string): void => report(options, { phase, totalMs: null })
-  await using _standing = await openStandingSessions(plan, ensemble, { signal, places: options.hosts, onOpening })
+  const { opensStanding = openStandingSessions } = options
+  await using _standing = await opensStanding(plan, ensemble, { signal, places: options.hosts, onOpening })
   await using faultRun = await FaultRun.open(ensemble, faults, {
     ...options,
     signal,
