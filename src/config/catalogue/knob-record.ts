@@ -45,6 +45,7 @@ export type SettingMetric =
   | `snapshot.${'size' | 'duration' | 'perDay'}`
   | `disk.${'writtenPerDay' | 'space'}`
   | `${'wait' | 'expired'}.${'crash' | 'hang'}`
+  | 'restart.withData'
   | 'heap.live'
   | 'memory.peak'
   | 'cpu.perRequest'

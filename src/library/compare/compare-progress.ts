@@ -8,6 +8,7 @@ import { findCost, metricWords } from '../../harness/measure/result/metric.ts'
 import { counted, percent } from '../../base/text/numbers.ts'
 import { valueText } from '../../report/compare/compare-figures.ts'
 import { costTrialOf } from '../../tools/compare/cost-trial.ts'
+import { INTERVAL_PAIRS_MAX } from '../../tools/compare/snapshot-interval.ts'
 import { isSize } from '../../tools/compare/compared-metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { TrialRecord, VoidReason } from '../../tools/compare/compare-result.ts'
@@ -144,9 +145,7 @@ export class CompareProgress {
       return `${armName(arms, label)} ${isThrottled ? relative : valueText(value, metric.unit)}`
     })
     const pairsMs =
-      length.kind === 'conclusive'
-        ? length.maxTimeMs - blocksMs(trials)
-        : ((mostPairs(length) - block) * blocksMs(trials.filter((trial) => trial.block > 0))) / block
+      length.kind === 'conclusive' ? length.maxTimeMs - blocksMs(trials) : this.#laterPairsMs(block, trials)
     const leftMs = Math.max(0, pairsMs) + costTrialsMs(this.#request)
     const isLimit = length.kind !== 'pairs'
     this.#progress.revise(leftMs, isLimit)
@@ -154,6 +153,18 @@ export class CompareProgress {
     const left = leftMs <= 0 || this.#progress.isInteractive ? '' : `; ${isLimit ? 'at most' : 'about'} ${time} left`
     const of = length.kind === 'pairs' ? ` of ${length.pairs}` : ''
     this.#progress.note(`Pair ${block}${of}, ${metricWords(metric.name)}: ${values.join(', ')}${left}`)
+  }
+
+  #laterPairsMs(block: number, trials: readonly TrialRecord[]): number {
+    const { length, calculated = [], keepsEnsembles = false } = this.#request
+    const sharesSnapshots =
+      length.kind === 'decided' &&
+      calculated.every(({ isOnlySnapshotInterval }) => isOnlySnapshotInterval === true) &&
+      trials.every(({ cycle }) => cycle?.isEstimate === true)
+    // The first pair has started the kept servers.
+    const skipped = keepsEnsembles && block > 1 ? 1 : 0
+    const pairMs = blocksMs(trials.filter((trial) => trial.block > skipped)) / (block - skipped)
+    return ((sharesSnapshots ? INTERVAL_PAIRS_MAX : mostPairs(length)) - block) * pairMs
   }
 }
 

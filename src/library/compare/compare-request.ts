@@ -178,6 +178,9 @@ export function remarksOf(arms: readonly Arm[]): readonly string[] {
   return [...startNotes(...arms.map(({ plan }) => plan)), ...equal]
 }
 
+/** Equal configurations show only the noise, which is not worth a quarter of an hour. */
+const FEWEST_PAIRS: CompareLength = { kind: 'decided', pairs: THRESHOLDS.pairs.verdict }
+
 function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Problem[]): CompareRequest {
   const metrics = readMetrics(arms, flags, problems)
   const length = readLength(flags, problems)
@@ -199,11 +202,15 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
     plans.some(hasCostlySnapshots) &&
     metrics.every(({ name }) => isOfSpeed(name) || CYCLE_COSTS.some((each) => each === name)) &&
     canKeepEnsembles(plans, thisMachine())
+  const isEqualAndSlow =
+    keepsEnsembles &&
+    length.kind === 'decided' &&
+    differingArms(arms).every(({ differences }) => differences.length === 0)
   return {
     arms: isAnswered ? arms.map(withCheckLoad) : arms,
     metrics: isAnswered ? metrics.filter(({ name }) => name !== CYCLE_TAIL) : metrics,
     calculated,
-    length: isNoise || isAnswered ? { kind: 'pairs', pairs: 1 } : length,
+    length: isNoise || isAnswered ? { kind: 'pairs', pairs: 1 } : isEqualAndSlow ? FEWEST_PAIRS : length,
     minEffect: readShare(flags.minEffect, problems),
     failover: flags.failover === true,
     hasCostTrials:

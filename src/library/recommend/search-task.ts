@@ -22,6 +22,7 @@ import { entrantsOf } from '../../tools/recommend/candidates/entrants.ts'
 import { KNOWN_CHANGES } from '../../tools/recommend/candidates/known-changes.ts'
 import { repairsOf } from '../../tools/recommend/decision/lint/repairs.ts'
 import { slowValueProposals } from '../../tools/recommend/decision/lint/slow-values.ts'
+import { hasLargeSnapshots } from '../../plan/model/planned-cycle.ts'
 import { parseBudget, type Budget } from '../../tools/recommend/facts/budget.ts'
 import type { FixedStart } from '../../tools/recommend/facts/fixed-start.ts'
 import type { RecommendingHost } from '../../tools/recommend/facts/host.ts'
@@ -58,6 +59,8 @@ import { choicesOf, spaceOptionsOf, withFirstLogDir } from './search-space-flags
 import { planFor, planForTrials } from '../plan/planner.ts'
 import type { AppliedSetting } from '../call/caller.ts'
 
+/** With a large tree, one such change and the closing checks take about ten minutes, so a run ends within fifteen. */
+const CAPACITY_WITHIN_MS = 300_000
 /** The default budget. The spare trials are for the candidates that the first trial adds. */
 const BUDGET_TRIALS = { least: 80, spare: 48, each: 16 }
 const NO_CHOICES = { choices: [], dropped: [] } as const
@@ -294,8 +297,14 @@ export function withCandidates(task: RecommendTask, { flags, resumed }: Recommen
     BUDGET_TRIALS.least,
     BUDGET_TRIALS.spare + BUDGET_TRIALS.each * entrantsOf(candidates, plan, null).filter(needsPairs).length,
   )
+  const isLarge = resumed === null ? task.isRaceOnly === true && hasLargeSnapshots(plan) : task.keepsEnsembles === true
   if (unknown === undefined)
-    return { ...task, candidates, budget: hasOwnBudget ? task.budget : { kind: 'trials', count } }
+    return {
+      ...task,
+      candidates,
+      budget: hasOwnBudget ? task.budget : { kind: 'trials', count },
+      ...(isLarge && flags.budget === undefined && { capacityWithinMs: CAPACITY_WITHIN_MS }),
+    }
   throw new ZktuneError('UsageConflict', {
     where: ACCEPT_FLAG,
     what: `"${unknown}" is not a change that you can accept for these servers`,

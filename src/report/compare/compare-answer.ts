@@ -171,6 +171,9 @@ function speedSentence(result: CompareResult, comparison: ArmComparison, follows
   const [first] = measured
   if (first === undefined) return `Inconclusive: no pair has results for ${name}`
   const [largest, opposite] = largestEffects(comparison)
+  const shared = measured.find(({ sharedSnapshots }) => sharedSnapshots !== undefined)
+  if (shared !== undefined && opposite === undefined && (largest ?? shared) === shared)
+    return intervalSentence(name, shared)
   if (largest !== undefined && opposite !== undefined)
     return `${name} ${speedOf(largest)} (${bothOf(largest)}), but ${speedOf(opposite)} (${bothOf(opposite)})`
   if (largest !== undefined) {
@@ -190,6 +193,19 @@ function speedSentence(result: CompareResult, comparison: ArmComparison, follows
     ? `which may be less or more than the ${within} that count as a difference`
     : `but ${counted(shown.pairs, 'pair')} cannot rule out chance`
   return `${verdict === 'inconclusive' ? 'Inconclusive: ' : ''}${name} ${reachedText(shown)}, ${doubt}`
+}
+
+function intervalSentence(name: string, figure: ComparedFigure): string {
+  const values = `over a whole snapshot cycle, the p99 is an estimated ${bothOf(figure)}`
+  switch (figure.verdict) {
+    case 'better':
+    case 'worse':
+      return `${name} ${figure.verdict === 'better' ? 'lowers' : 'raises'} the tail latency: ${values}`
+    case 'no-difference':
+      return `${name} does not change the tail latency: ${values}`
+    case 'inconclusive':
+      return `${name} has no clear effect on the tail latency: ${values}`
+  }
 }
 
 function reachedText(figure: ComparedFigure): string {
@@ -248,6 +264,7 @@ export function openQuestions(
   const figures = shownFigures(comparison)
   if (comparison.verdict === 'failed' || figures.every(({ ratio }) => ratio === null)) return []
   if (isUntested(comparison) || isDecidedByErrors(result, comparison) || needsNoVerdict(result, comparison)) return []
+  if (figures.some(({ sharedSnapshots }) => sharedSnapshots !== undefined)) return []
   const within = percent(result.design.minEffect)
   const knownOf = (figure: ComparedFigure): string => {
     const { ratio, low, high, pairs, isHigherBetter } = figure

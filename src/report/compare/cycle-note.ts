@@ -1,9 +1,10 @@
 /** Explains the p99 with snapshots: how often each configuration writes one. */
 import { durationText } from '../../base/kernel/duration-text.ts'
+import { changeRange, counted } from '../../base/text/numbers.ts'
 import { median } from '../../base/stats/quantile.ts'
 import { hasCostlySnapshots } from '../../plan/model/planned-cycle.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
-import type { CompareResult } from '../../tools/compare/compare-result.ts'
+import type { ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import { sharedMachineText } from '../bench/cycle-text.ts'
 import { paragraph, type Document } from '../document/document.ts'
 
@@ -37,7 +38,17 @@ export function cycleNote({ arms, trials, comparisons }: CompareResult): Documen
       ? 'That is the time of the longest snapshot in production.'
       : '',
     measured.some(({ isEstimate }) => isEstimate) ? 'The p99 with snapshots is an estimate for a whole cycle.' : '',
+    ...comparisons.flatMap(({ figures }) => figures.flatMap(sharedText)),
     sharedMachineText(first.plan, measured),
   ]
   return paragraph(sentences.filter((text) => text !== '').join(' '))
+}
+
+function sharedText({ sharedSnapshots }: ComparedFigure): readonly string[] {
+  if (sharedSnapshots === undefined) return []
+  const { count, lowestRatio: low, highestRatio: high } = sharedSnapshots
+  return [
+    `The two sides differ only in how often they write a snapshot, so zktune calculates both values from the same ${counted(count, 'measured snapshot')}.`,
+    `The single trials give a change of ${changeRange({ low, high })}.`,
+  ]
 }

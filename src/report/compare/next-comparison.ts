@@ -12,7 +12,7 @@ import {
   SUGGESTED_PAIRS_MAX,
 } from '../../plan/profiles/comparison-defaults.ts'
 import { findCost } from '../../harness/measure/result/metric.ts'
-import type { ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
+import type { ArmComparison, ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import { blocksMs, isOutOfReach } from '../../tools/compare/compare-length.ts'
 import { commandAfter, commands, titled, type Document } from '../document/document.ts'
 import { compareCommand, repeatedComparison } from './compare-command.ts'
@@ -56,7 +56,9 @@ export function nextComparison(result: CompareResult, hasApache: boolean): Docum
   )
   const riskyFile = arms.find(({ label }) => label === risky?.arm)?.plan.named?.config
   if (riskyFile) return commandAfter('Next, to see the fix:', commandLine('zktune lint', [riskyFile]))
+  const isCalculated = ({ figures }: ArmComparison): boolean => figures.some((each) => each.sharedSnapshots)
   if (comparisons.every((each) => needsNoVerdict(result, each))) return rolloutStep(result)
+  if (!canMove(result) && comparisons.every(isCalculated)) return rolloutStep(result)
   if (comparisons.every((each) => isUntested(each) || isDecidedByErrors(result, each))) return null
   const [basis] = comparisons.flatMap(({ figures }) => figures.filter(saysNothing)).map((each) => each.basis)
   if (basis?.kind === 'shared-cores' && basis.obstacle !== 'busy-machine')

@@ -16,6 +16,7 @@ import { isPlacement } from '../../plan/model/placement.ts'
 import type { GapKind, RunPlan } from '../../plan/model/plan.ts'
 import { plannedSetting } from '../../plan/model/planned-setting.ts'
 import { differingOf, planView, type Arm, type Differing } from './arm.ts'
+import { INTERVAL_KEYS } from './snapshot-interval.ts'
 import { settingOrigin } from '../../plan/model/origin.ts'
 import { costsOfChange, effectOfChange } from '../../config/catalogue/change-costs.ts'
 import type { ChangeCost } from '../../config/catalogue/change-rule.ts'
@@ -44,6 +45,8 @@ export interface CalculatedChange {
   readonly fixedFindings: readonly SideFinding[]
   /** The sides differ, and no difference can act on the speed of the test servers. */
   readonly isSpeedNeutral: boolean
+  /** Present if only the interval between snapshots can act on their speed. */
+  readonly isOnlySnapshotInterval?: true
 }
 
 type Meaning = Pick<ChangeRow, 'effect' | 'costs'>
@@ -75,17 +78,20 @@ export function calculatedChange(baseline: Arm, arm: Arm, files: Files | null): 
     ...untested,
   ]
   const rows = all.filter((row) => row === all.find(({ key }) => key === row.key))
+  const forSpeed = rows.filter(({ canChangeSpeed }) => canChangeSpeed)
+  const areRowsAll =
+    rows.length > 0 &&
+    (differing.gaps ?? []).every(({ kind }) => NEUTRAL_GAPS.includes(kind)) &&
+    !views.some(hasTightTimes) &&
+    arm.plan.workload.shape.via === 'sessions'
+  const isOnlyInterval = areRowsAll && forSpeed.length > 0 && forSpeed.every(({ key }) => INTERVAL_KEYS.includes(key))
   return {
     rows,
     effects,
     addedFindings: files ? ownFindings(files[0], files[1]) : [],
     fixedFindings: files ? ownFindings(files[1], files[0]) : [],
-    isSpeedNeutral:
-      rows.length > 0 &&
-      !rows.some(({ canChangeSpeed }) => canChangeSpeed) &&
-      (differing.gaps ?? []).every(({ kind }) => NEUTRAL_GAPS.includes(kind)) &&
-      !views.some(hasTightTimes) &&
-      arm.plan.workload.shape.via === 'sessions',
+    isSpeedNeutral: areRowsAll && forSpeed.length === 0,
+    ...(isOnlyInterval && { isOnlySnapshotInterval: true }),
   }
 }
 

@@ -5,7 +5,10 @@ import { judgePairs, type PairedJudgement } from '../../base/stats/paired-verdic
 import { despiteFailures, isUsual, underConditions, type PairConditions } from '../experiment/pair-conditions.ts'
 import { median } from '../../base/stats/quantile.ts'
 import { type Arm, differingOf, isUntested } from './arm.ts'
-import { comparedMetric, type ComparedMetric } from './compared-metric.ts'
+import { lacksCollections } from './collections.ts'
+import { intervalEffect } from './snapshot-interval.ts'
+import { CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
+import { comparedMetric, isSize, type ComparedMetric } from './compared-metric.ts'
 import type { ArmComparison, ArmVerdict, ComparedFigure, ThroughputBasis, TrialRecord } from './compare-result.ts'
 import { figureBasis } from './figure-basis.ts'
 import { comparedStages } from './compared-stages.ts'
@@ -28,11 +31,13 @@ export interface Compared {
   readonly keepsEnsembles?: boolean
 }
 
-type JudgedFigure = ComparedMetric & PairedJudgement & { readonly values: readonly Pair[] }
+type JudgedFigure = ComparedMetric &
+  PairedJudgement &
+  Pick<ComparedFigure, 'sharedSnapshots'> & { readonly values: readonly Pair[] }
 
 /** The metrics of each configuration besides the baseline. All of them are judged together. */
 export function judgeMetrics(
-  { arms: [first, ...others], metrics, minEffect, inOtherJvms = [], keepsEnsembles = false }: Compared,
+  { arms: [first, ...others], metrics, minEffect, calculated, inOtherJvms = [], keepsEnsembles = false }: Compared,
   trials: readonly TrialRecord[],
 ): readonly (readonly JudgedFigure[])[] {
   assert(first !== undefined, 'a comparison has a baseline')
@@ -60,7 +65,16 @@ export function judgeMetrics(
     ...cell,
     ...despiteFailures(judged[at] as PairedJudgement, cell.conditions),
   }))
-  return others.map((_, index) => figures.slice(index * metrics.length, (index + 1) * metrics.length))
+  return others.map((arm, index) =>
+    figures.slice(index * metrics.length, (index + 1) * metrics.length).map((figure): JudgedFigure => {
+      if (figure.conditions.failing !== null) return figure
+      if (figure.name === CYCLE_TAIL && calculated?.[index]?.isOnlySnapshotInterval === true)
+        return { ...figure, ...intervalEffect(trials, [first.label, arm.label], figure) }
+      return !isSize(figure) && lacksCollections([first, arm], trials)
+        ? { ...figure, verdict: 'inconclusive', isSettled: false }
+        : figure
+    }),
+  )
 }
 
 /** From the records, which also show whether the sides have really kept their JVMs. */
@@ -151,6 +165,7 @@ function figureOf(judged: JudgedFigure): ComparedFigure {
     morePairs: judged.morePairs,
     ...(judged.lowerBounds && { lowerBounds: judged.lowerBounds }),
     ...(judged.stalls && { stalls: judged.stalls }),
+    ...(judged.sharedSnapshots && { sharedSnapshots: judged.sharedSnapshots }),
   }
 }
 

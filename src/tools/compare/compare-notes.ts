@@ -10,6 +10,7 @@ import { hardwareText } from '../../plan/model/hardware-text.ts'
 import { servingServers } from '../../plan/model/plan-traits.ts'
 import { slowerMachineWarning } from '../../harness/measure/machine/slower-machine.ts'
 import { differingArms, type Arm, differingOf, isUntested } from './arm.ts'
+import { lacksCollections } from './collections.ts'
 import { armName } from './arm-name.ts'
 import { findCost, metricWords } from '../../harness/measure/result/metric.ts'
 import { errorsOf } from './side-errors.ts'
@@ -179,7 +180,12 @@ function gcNotes(
   trials: readonly TrialRecord[],
 ): readonly CompareNote[] {
   const matters = metrics.some((metric) => metric.name === 'memory.peak' || (haveOtherJvms(arms) && !isSize(metric)))
-  const short = trials.filter(({ isTooShortForGc }) => isTooShortForGc === true).length
+  if (matters && lacksCollections(arms, trials)) {
+    const text = `One side had fewer than ${GC_PAUSES_MIN} GC pauses in all its trials, so there is no verdict on the speed. Fix: a longer --duration, or a higher rate.`
+    return [{ kind: 'gc', text }]
+  }
+  // The measurement of a snapshot cycle is long enough to add collections.
+  const short = trials.filter(({ isTooShortForGc, cycle }) => isTooShortForGc === true && cycle === undefined).length
   if (!matters || short === 0) return []
   const text = `${short} of ${counted(trials.length, 'trial')} had fewer than ${GC_PAUSES_MIN} GC pauses, so they were too short to judge GC. Fix: a longer --duration, or a higher rate.`
   return [{ kind: 'gc', text }]

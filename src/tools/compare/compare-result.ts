@@ -193,6 +193,11 @@ export interface ComparedFigure {
   readonly stalledPairs?: number
   /** Trials with a far lower throughput than the others of their side. The ratio includes them. Absent: none. */
   readonly stalls?: Stalls
+  /**
+   * For the p99 over a cycle, if the sides differ only in how often they write a snapshot. Each trial then gives both values, from the
+   * same snapshots. The ratio is that of the medians, and has the range of the trials in place of an interval.
+   */
+  readonly sharedSnapshots?: { readonly count: number; readonly lowestRatio: number; readonly highestRatio: number }
   /** For a latency that measured this, and not only the configuration, in at least half of the trials of one side. */
   readonly mark?: LatencyMark
 }
@@ -261,6 +266,8 @@ export interface TrialRecord {
   readonly elections: number
   /** Present if its JVMs collected too rarely for a judgement of the collector or the heap. */
   readonly isTooShortForGc?: true
+  /** The GC pauses of the server with the most, during the load and the snapshot cycle. Absent without JVMs. */
+  readonly gcPauses?: number
   /** Present if the trial has measured the latency over a snapshot cycle. */
   readonly cycle?: SnapshotCycle
   /** The longest GC pause of any server under load. Absent without JVMs or pauses. */

@@ -61,8 +61,11 @@ export function nextLook(request: CompareRequest & Compared, { trials, blocks, p
     sweep,
   } = request
   const sides = livingArms(request, trials)
-  if (blocks < Math.min(pairsMax, THRESHOLDS.pairs.verdict)) return { sides, costs: costsIn(metrics) }
   const judged = judgeMetrics(request, trials)
+  // Between their snapshots such sides are the same, so the other metrics need no pairs.
+  const isAnswered = judged.every((own) => own.some((each) => each.sharedSnapshots !== undefined && each.isSettled))
+  if (length.kind === 'decided' && judged.length > 0 && isAnswered) return { sides: [], costs: [] }
+  if (blocks < Math.min(pairsMax, THRESHOLDS.pairs.verdict)) return { sides, costs: costsIn(metrics) }
   const all = judged.flat()
   const aim = { minEffect, isFirstNeeded: method.basis.kind === 'cpu-shares' && metrics[0]?.unit === 'ops/s' }
   const isUsual =

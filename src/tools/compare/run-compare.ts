@@ -173,8 +173,6 @@ class Comparison {
       if (!(error instanceof Disturbed) || !this.#hasResult) throw error
       this.#keep(this.#unkept, this.#experiment.blocks.length + 1)
     })
-    // The costs include restarts and the peak of the memory, so they need new servers.
-    await this.#kept?.keepOnly([])
     const costs = await this.#measureCosts()
     const result = this.#log.result({
       startedAt,
@@ -225,6 +223,8 @@ class Comparison {
             ...planned.options,
           }),
         )
+        // The costs can include the loss of a server.
+        await this.#kept?.keepOnly(this.#kept.names.filter((name) => name !== arm.label))
         const result = trial.kind === 'stopped' ? null : trial.result
         const problem = result === null && trial.kind !== 'measured' ? trial.what : null
         all.push({ arm: arm.label, costs: result === null ? [] : costsOf(result), problem })
@@ -297,10 +297,11 @@ class Comparison {
       connections:
         this.#request.skipsConnections !== true && this.#log.differInSecurity && block > 0 && block <= CONNECTION_PAIRS,
     }
-    return this.#kept?.run(arm.label, warmed, options, this.#tryOnce) ?? this.#runTrial(arm, block, warmed, options)
+    return this.#runTrial(arm, block, warmed, options)
   }
 
   #runTrial(arm: Arm, block: number, plan: RunPlan, options: TrialOptions): Promise<Trial> {
+    if (this.#kept !== null) return this.#kept.run(arm.label, plan, options, this.#tryOnce)
     if (this.#jvms === null) return this.#tryOnce(plan, options)
     const { set, ...next } = this.#experiment.jvmsOf(arm, block)
     return this.#jvms.run(set, plan, { ...options, ...next }, this.#tryOnce)

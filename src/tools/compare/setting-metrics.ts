@@ -3,6 +3,8 @@ import type { SettingMetric } from '../../config/catalogue/knob-record.ts'
 import { findCost } from '../../harness/measure/result/metric.ts'
 import { armDifferences, survivedFailuresOf, type Arm } from './arm.ts'
 import { haveOtherJvms } from './resource-differences.ts'
+import { INTERVAL_KEYS } from './snapshot-interval.ts'
+import { hasLargeSnapshots } from '../../plan/model/planned-cycle.ts'
 
 /** The metrics of the settings that differ, as far as all configurations can have them. */
 export function settingMetrics(arms: readonly Arm[]): readonly SettingMetric[] {
@@ -11,7 +13,9 @@ export function settingMetrics(arms: readonly Arm[]): readonly SettingMetric[] {
   const keys = others.flatMap((arm) => armDifferences(first, arm)).map(({ key }) => key)
   const canLoseLeader = arms.every(({ plan }) => survivedFailuresOf(plan) > 0)
   const ofJvm: readonly SettingMetric[] = haveOtherJvms(arms) ? ['memory.peak'] : []
-  return [...new Set(keys.flatMap((key) => findKnob(key)?.metrics ?? [])), ...ofJvm].filter((name) => {
+  const hasOtherLog = hasLargeSnapshots(first.plan) && keys.some((key) => INTERVAL_KEYS.includes(key))
+  const ofLog: readonly SettingMetric[] = hasOtherLog ? ['disk.space', 'restart.withData'] : []
+  return [...new Set([...keys.flatMap((key) => findKnob(key)?.metrics ?? []), ...ofLog, ...ofJvm])].filter((name) => {
     const cost = findCost(name)
     // A closed loop has no latency of its own.
     return cost === null ? first.plan.load.kind !== 'closed' : canLoseLeader || cost.needsThreeVoters !== true

@@ -33,7 +33,8 @@ export function recordOf(block: number, arm: Arm, trial: Trial, sliceMs: number 
     const doubtfulCosts = costsOf(trial.result).filter(({ value, scaled }) => value === null || scaled !== undefined)
     const { rateSearch, phases } = trial.result
     const missed = phases.find(hasMissedRate)
-    const longestPauseMs = trial.result.boots[0]?.gc?.longestMs ?? null
+    const gc = trial.result.boots[0]?.gc
+    const longestPauseMs = gc?.longestMs ?? null
     const cycle = costsOf(trial.result).find((cost) => cost.cycle !== undefined)?.cycle
     const latencyMarks = marksOf(trial.result)
     const count = (kind: string): number => events.filter((event) => event.kind === kind).length
@@ -55,6 +56,7 @@ export function recordOf(block: number, arm: Arm, trial: Trial, sliceMs: number 
       snapshots: count('snapshot'),
       elections: count('election'),
       ...(isTooShortForGc === true ? { isTooShortForGc } : {}),
+      ...(gc && { gcPauses: gc.count + (cycle?.gc?.count ?? 0) }),
       ...(longestPauseMs !== null && { longestPauseMs }),
       ...(doubtfulCosts.length === 0 ? {} : { doubtfulCosts }),
     }

@@ -17,6 +17,7 @@ test(
     const { comparisons, trials, notes } = JSON.parse(stdout) as CompareResult
     expect(comparisons[0]?.figures[0]).toMatchObject({ metric: 'cycle.p99' })
     expect(comparisons[0]?.figures[0]?.ratio).toBeGreaterThan(0)
+    expect(comparisons[0]?.figures[0]?.sharedSnapshots?.count).toBeGreaterThanOrEqual(4)
     const intervalOf = (label: string) => trials.find(({ arm }) => arm === label)?.cycle?.intervalMs ?? NaN
     expect(intervalOf('B') / intervalOf('A')).toBeCloseTo(10, -1)
     expect(trials.map(({ cycle }) => cycle?.isEstimate)).toEqual([true, true, true, true])

@@ -196,8 +196,12 @@ export interface SnapshotCycle {
   readonly betweenP99Us: number | null
   /** True: latencies during and between forced snapshots are weighted. False: the run had whole cycles. */
   readonly isEstimate: boolean
-  /** The estimated p99 if the same snapshots came less often, for rising multiples of `intervalMs`. */
-  readonly withFewerSnapshots: readonly { readonly intervalFactor: number; readonly p99Us: number }[]
+  /** The estimated p99 if the same snapshots came at other intervals, the shortest first. Absent without requests between snapshots. */
+  readonly atOtherIntervals?: readonly { readonly intervalMs: number; readonly p99Us: number }[]
+  /** The number of whole snapshots that were measured. */
+  readonly snapshots?: number
+  /** The GC pauses of the server with the most, and the longest one of all. Absent on the built-in engine. */
+  readonly gc?: { readonly count: number; readonly longestMs: number | null }
 }
 
 /** One cost of one run. */

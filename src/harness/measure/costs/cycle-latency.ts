@@ -2,6 +2,7 @@
 import { LatencyHistogram } from '../../../base/stats/latency-histogram.ts'
 import { isRequest } from '../../../plan/model/read-or-write.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
+import type { SnapshotCycle } from './cost-metrics.ts'
 
 export type Recording = readonly Pick<RecordedPhase, 'startMs' | 'intervalMs' | 'intervals'>[]
 
@@ -50,6 +51,16 @@ export function cycleLatency(
     return whole
   }
   return { between, ofCycle }
+}
+
+/** The p99 if the measured snapshots came at this interval. @returns null if the cycle has no estimates around it */
+export function p99AtInterval({ atOtherIntervals = [] }: SnapshotCycle, intervalMs: number): number | null {
+  const below = atOtherIntervals.findLast((each) => each.intervalMs <= intervalMs)
+  const above = atOtherIntervals.find((each) => each.intervalMs >= intervalMs)
+  if (below === undefined || above === undefined) return null
+  if (below === above) return below.p99Us
+  const place = Math.log(intervalMs / below.intervalMs) / Math.log(above.intervalMs / below.intervalMs)
+  return below.p99Us * (above.p99Us / below.p99Us) ** place
 }
 
 /** @param counts gets the middle of each interval, which has the replies that arrived in it */

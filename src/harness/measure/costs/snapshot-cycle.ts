@@ -11,6 +11,7 @@ import { machineMs, machineOffsetMs } from '../../load/machine-clock.ts'
 import { CoreUse } from '../machine/core-search.ts'
 import type { GeneratorPool, OpenPoolLoad } from '../generators/generator-pool.ts'
 import { PhaseFigures } from '../result/phase-figures.ts'
+import { countedPauses } from '../run/gc-pauses.ts'
 import { settledServers } from '../run/recovery.ts'
 import { CYCLE_COSTS, measuredCost, missingCost, type CostResult, type SnapshotCycle } from './cost-metrics.ts'
 import { cycleLatency, latencyWhere, type SnapshotWindow } from './cycle-latency.ts'
@@ -47,7 +48,7 @@ const INTERVAL_MS = 100
 const LEAD_MS = 300
 /** The requests that a snapshot has delayed are answered within this time after its end. */
 const TAIL_MS = 700
-const INTERVAL_FACTORS = [2, 3, 4, 5, 7.5, 10, 15, 20]
+const INTERVAL_FACTORS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 1, 2, 3, 5, 10, 20, 50, 100]
 const REPORTED = ['p50', 'p99', 'p999'] as const
 
 /** About how long `measureCycle` takes. */
@@ -128,7 +129,8 @@ class CycleRecording {
   async costs(intervalMs: number, isLastTry: boolean): Promise<readonly CostResult[] | null> {
     const { plan, load } = this.#run
     const endMs = machineMs()
-    const snapshots = await this.#snapshots()
+    const events = await this.#run.ensemble.events()
+    const snapshots = this.#snapshots(events)
     const windows = snapshots.map(({ server, startMs, durationMs }): SnapshotWindow => ({
       role: server === this.#leader ? 'leader' : 'other',
       fromMs: startMs,
@@ -154,9 +156,15 @@ class CycleRecording {
       ...(isOfProduction && { isOfProduction }),
       ...(this.hasBusyCores && { hasBusyCores: true as const }),
       betweenP99Us: latencies?.between.percentileUs(990) ?? null,
-      withFewerSnapshots: INTERVAL_FACTORS.flatMap((intervalFactor) => {
-        const p99Us = latencies?.ofCycle(intervalFactor * requests).nearestRankUs(990) ?? null
-        return p99Us === null ? [] : { intervalFactor, p99Us }
+      ...(latencies && {
+        atOtherIntervals: INTERVAL_FACTORS.flatMap((factor) => {
+          const p99Us = latencies.ofCycle(factor * requests).nearestRankUs(990)
+          return p99Us === null ? [] : { intervalMs: factor * intervalMs, p99Us }
+        }),
+      }),
+      snapshots: durations.length,
+      ...(plan.engine === 'apache' && {
+        gc: countedPauses(events.filter(({ atMs }) => atMs + machineOffsetMs() >= this.#startMs)),
       }),
     } as const
     if (this.#forced.length === 0)
@@ -184,9 +192,9 @@ class CycleRecording {
   }
 
   /** The forced snapshots, and those that the servers have begun by themselves. */
-  async #snapshots(): Promise<readonly Snapshot[]> {
-    const { plan, ensemble } = this.#run
-    const logged = (await ensemble.events()).flatMap(({ kind, server, atMs, durationMs }) =>
+  #snapshots(events: Awaited<ReturnType<Ensemble['events']>>): readonly Snapshot[] {
+    const { plan } = this.#run
+    const logged = events.flatMap(({ kind, server, atMs, durationMs }) =>
       kind === 'snapshot'
         ? {
             server,

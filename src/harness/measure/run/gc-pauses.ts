@@ -7,16 +7,24 @@ export function gcPausesOf({ phases, events }: Pick<BootResult, 'phases' | 'even
     fromMs: startMs + 1_000 * cutSeconds,
     toMs: startMs + 1_000 * (cutSeconds + seconds),
   }))
-  const pauses = events.filter(
-    ({ kind, atMs }) => kind === 'gc-pause' && periods.some(({ fromMs, toMs }) => atMs >= fromMs && atMs <= toMs),
+  const pauses = countedPauses(
+    events.filter(({ atMs }) => periods.some(({ fromMs, toMs }) => atMs >= fromMs && atMs <= toMs)),
   )
+  return {
+    ...pauses,
+    seconds: phases.reduce((sum, { seconds }) => sum + seconds, 0),
+    isTooShort: pauses.count < GC_PAUSES_MIN,
+  }
+}
+
+/** Counts the GC pauses of the server with the most, and finds the longest one of all. */
+export function countedPauses(events: BootResult['events']): Pick<GcPauses, 'count' | 'longestMs'> {
+  const pauses = events.filter(({ kind }) => kind === 'gc-pause')
   const counts = new Map<number, number>()
   for (const { server } of pauses) counts.set(server, (counts.get(server) ?? 0) + 1)
   const count = Math.max(0, ...counts.values())
   return {
     count,
     longestMs: count === 0 ? null : pauses.reduce((most, { durationMs }) => Math.max(most, durationMs ?? 0), 0),
-    seconds: phases.reduce((sum, { seconds }) => sum + seconds, 0),
-    isTooShort: count < GC_PAUSES_MIN,
   }
 }

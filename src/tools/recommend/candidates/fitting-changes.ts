@@ -28,7 +28,7 @@ import { ownValueOf, valuesAfter } from '../facts/settings.ts'
 import { heapMiBOf } from '../space/jvm-knobs.ts'
 import { shareOf } from '../space/workload-activities.ts'
 import type { Survey } from '../trials/survey.ts'
-import { THROUGHPUT } from '../trials/tests.ts'
+import { SPIKES, THROUGHPUT } from '../trials/tests.ts'
 import { candidateOf, NEEDS_APACHE, type Candidate } from './candidate.ts'
 import { withCostsOfEdits } from './consent.ts'
 import type { EnsembleFacts } from './known-change.ts'
@@ -125,12 +125,9 @@ export function recalculated(
 ): Candidate {
   const { forFacts: known, question = '' } = KNOWN_CHANGES.find(({ name }) => name === change.name) ?? {}
   const { answer, dismissal, ...fixed } = change
-  if (
-    known?.review === undefined ||
-    change.remedy !== undefined ||
-    (change.estimate ?? answer ?? dismissal) === undefined
-  )
-    return change
+  const isForSpikes = change.aims.includes(SPIKES)
+  const isCalculated = (change.estimate ?? answer ?? dismissal) !== undefined
+  if (known?.review === undefined || change.remedy !== undefined || !(isCalculated || isForSpikes)) return change
   const cost = (name: CostName): CostResult | undefined => costs.find(({ metric }) => metric === name)
   const replay = plan.engine === 'apache' ? cost('restart.withData')?.log : undefined
   const assumed = factsOf(plan, options)

@@ -1,6 +1,6 @@
 /** The values of known changes for one ensemble, and the answers that its facts give. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
-import { seconds, sizeText } from '../../../base/text/numbers.ts'
+import { latencyText, seconds, sizeText } from '../../../base/text/numbers.ts'
 import { limitsLogSize } from '../../../config/catalogue/known-since.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
 import { hasLibrary, type Library } from '../../../config/production/libraries.ts'
@@ -10,6 +10,8 @@ import { cpuLimitText } from '../../../plan/steps/cpu-limit.ts'
 import { VOLUME_KEY } from '../../../advice/sizing/provision.ts'
 import { assumedLogSpeed, snapCountFor } from '../../../advice/sizing/snap-count.ts'
 import { ASSUMED_TIMEOUT_MS } from '../../../harness/measure/costs/client-mix.ts'
+import type { CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
+import { p99AtInterval } from '../../../harness/measure/costs/cycle-latency.ts'
 import { otherProgramsText } from '../../../harness/measure/machine/machine-finding.ts'
 import { evidenceOf } from '../../sizing/size-evidence.ts'
 import { SPIKES } from '../trials/tests.ts'
@@ -93,8 +95,8 @@ export function reviewSnapCount(facts: EnsembleFacts): Review {
 /** The p99 over a cycle, today and with snapshots that are so much rarer. Null if it is unknown, or if the gain is too small. */
 function spikesWith({ cycle }: EnsembleFacts, intervalFactor: number): Candidate['estimate'] | null {
   const before = cycle?.value ?? null
-  const after = cycle?.cycle?.withFewerSnapshots.findLast((each) => each.intervalFactor <= 1.01 * intervalFactor)?.p99Us
-  if (before === null || after === undefined) return null
+  const after = cycle?.cycle ? p99AtInterval(cycle.cycle, intervalFactor * cycle.cycle.intervalMs) : null
+  if (before === null || after === null) return null
   return isWorthwhile({ metric: SPIKES.metric, before, after }) ? { before, after } : null
 }
 
@@ -156,17 +158,28 @@ export function reviewCompression({ snapshotBytes, production }: EnsembleFacts):
   return withLibrary(production, 'snappy', question)
 }
 
-export function reviewZgc({ java, measuresCycle, production: { longestPauseMs } }: EnsembleFacts): Review {
+export function reviewZgc({ java, measuresCycle, cycle, production: { longestPauseMs } }: EnsembleFacts): Review {
   const period = observedPeriod(longestPauseMs)
   // The pause monitor of a server reports 0 for all pauses below its threshold.
   const pauseMs = longestPauseMs?.value ?? 0
   if (period !== null && pauseMs > 0 && pauseMs < NOTICED_PAUSE_MS)
     return { dismissal: `The longest pause in ${period} took only ${durationText(pauseMs, 2)}.` }
+  const dismissal = pauseMs === 0 && cycle !== undefined ? whyPausesAreSmall(cycle) : null
+  if (dismissal !== null) return { dismissal }
   return {
     // A snapshot allocates as much as the tree holds, so a whole cycle has the collections that a short trial lacks.
     ...(measuresCycle && { aims: [SPIKES] }),
     ...(java !== null && { question: 'Does each server have a spare core, and memory for the whole heap?' }),
   }
+}
+
+/** Without its pauses, a request is faster by at most the longest one. @returns null if that could be a useful gain */
+function whyPausesAreSmall({ value: p99Us, cycle }: CostResult): string | null {
+  const longestMs = cycle?.gc?.longestMs ?? null
+  if (p99Us === null || longestMs === null) return null
+  return isWorthwhile({ metric: SPIKES.metric, before: p99Us, after: p99Us - 1_000 * longestMs })
+    ? null
+    : `The longest GC pause of the trial took ${durationText(longestMs, 2)}, which explains little of the p99 of ${latencyText(p99Us)}.`
 }
 
 /** A single server has no commit processor. */

@@ -28,6 +28,8 @@ interface RaceRun
   readonly seed: number
   /** The wide search runs only if the start fails. */
   readonly isRaceOnly?: boolean
+  /** See `RecommendTask`. */
+  readonly capacityWithinMs?: number | undefined
   /** Rule-based proposals for the wide search, the most promising first. */
   readonly proposals: readonly Configuration[]
   /** Absent: none. */
@@ -62,6 +64,8 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
   const isSearched = ({ source, settings }: Candidate): boolean =>
     isWide && source === 'own' && Object.keys(settings).every((key) => space.start.has(key))
   const all = (plan === null ? candidates : entrantsOf(candidates, plan, first)).filter((each) => !isSearched(each))
+  const isTooLate = (candidate: Candidate): boolean =>
+    candidate.isOnlyForCapacity === true && needsPairs(candidate) && log.tookMs >= (run.capacityWithinMs ?? Infinity)
   const race: Race = new Race({
     log,
     budget,
@@ -72,7 +76,7 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
     ...(onRows && { onRows }),
     onCandidate: (candidate) => {
       const done = [candidate, ...race.rows.map((row) => row.candidate)].map(({ name }) => name)
-      const waiting = all.filter((each) => needsPairs(each) && !done.includes(each.name))
+      const waiting = all.filter((each) => needsPairs(each) && !done.includes(each.name) && !isTooLate(each))
       onStage?.({
         kind: 'candidate',
         label: candidate.label,
@@ -106,8 +110,11 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
       run,
       hasSpare ? expectedTrials(entrants.filter((each) => !early.includes(each))) : 0,
     )
-  for (const candidate of judged.filter(({ isForObjective }) => isForObjective !== true))
-    if (!isInPlace(candidate.settings, race)) await race.judge(candidate)
+  for (const candidate of judged.filter(({ isForObjective }) => isForObjective !== true)) {
+    if (isInPlace(candidate.settings, race)) continue
+    if (isTooLate(candidate)) race.record(rowWithoutPairs(candidate, 'no-time'))
+    else await race.judge(candidate)
+  }
   await race.giveSecondChances()
   for (const candidate of priced.filter((each) => !early.includes(each))) await race.price(candidate)
   if (trial !== null && plan !== null && !race.isFailing) await measureResult(race, tests, budget, run)

@@ -8,7 +8,7 @@ const GIB = 2 ** 30
 
 /** @param spikeMs the p99 at the default `snapCount`. It is 20 ms between snapshots */
 const costsWith =
-  (spikeMs: number) =>
+  (spikeMs: number, longestPauseMs = spikeMs) =>
   (lines: readonly string[]): readonly CostResult[] => {
     const factor = Number(lines.find((line) => line.startsWith('snapCount='))?.slice(10) ?? 100_000) / 100_000
     const p99Us = (intervalFactor: number): number => 1_000 * Math.max(20, spikeMs / intervalFactor)
@@ -18,7 +18,11 @@ const costsWith =
       share: 0.24 / factor,
       betweenP99Us: 20_000,
       isEstimate: true,
-      withFewerSnapshots: [2, 5, 10].map((each) => ({ intervalFactor: each, p99Us: p99Us(each * factor) })),
+      gc: { count: 5, longestMs: longestPauseMs },
+      atOtherIntervals: [1, 2, 5, 10, 20].map((each) => ({
+        intervalMs: 50_000 * factor * each,
+        p99Us: p99Us(each * factor),
+      })),
     }
     const log = { transactions: 38_889 * factor, msPerTransaction: 0.01, transactionBytes: 328 }
     return [
@@ -59,4 +63,20 @@ test('snapshots that cause no spikes are judged by the bytes that they write', a
 test('another collector is judged over whole cycles, which contain its collections', async () => {
   const { task } = await racing([], LARGE)
   expect(task.candidates?.find(({ name }) => name === 'zgc')?.aims).toEqual([{ metric: 'cycle.p99', test: 'cycle' }])
+})
+
+test('another collector gets no pairs if the pauses are too short to explain the tail', async () => {
+  const rowWith = async (longestPauseMs: number) => {
+    const { recommendation } = await raced([], { costsOf: costsWith(600, longestPauseMs) }, LARGE)
+    return recommendation.race.rows.find(({ candidate }) => candidate.name === 'zgc')
+  }
+  expect(await rowWith(40)).toMatchObject({ pairs: [], candidate: { dismissal: expect.stringContaining('40 ms') } })
+  expect((await rowWith(400))?.pairs).not.toEqual([])
+})
+
+test('without a budget, changes for peak throughput get only the first minutes of a large tree', async () => {
+  const limitOf = async (flags: object) => (await racing([], flags)).task.capacityWithinMs
+  expect(await limitOf(LARGE)).toBe(300_000)
+  expect(await limitOf({ ...LARGE, budget: '160' })).toBeUndefined()
+  expect(await limitOf({ ...LARGE, tree: '1000x200B' })).toBeUndefined()
 })

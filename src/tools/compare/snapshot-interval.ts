@@ -1,0 +1,76 @@
+/**
+ * Two configurations that differ only in how often they write a snapshot run the same code. One trial then gives the p99 of both: its
+ * requests during and between snapshots, weighted by each interval. The noise between two trials is often larger than that effect.
+ */
+import type { PairedJudgement } from '../../base/stats/paired-verdict.ts'
+import { median } from '../../base/stats/quantile.ts'
+import { THRESHOLDS } from '../../base/stats/thresholds.ts'
+import { CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
+import { p99AtInterval } from '../../harness/measure/costs/cycle-latency.ts'
+import type { ComparedFigure, TrialRecord } from './compare-result.ts'
+
+type Estimate = readonly [baselineUs: number, otherUs: number]
+
+export interface IntervalEffect extends PairedJudgement, Pick<ComparedFigure, 'sharedSnapshots'> {
+  readonly values: readonly Estimate[]
+}
+
+export const INTERVAL_KEYS: readonly string[] = ['snapCount', 'snapSizeLimitInKb']
+/** If four trials show no clear effect, it is too small to be worth more of them. */
+export const INTERVAL_PAIRS_MAX = 2
+/** A stall of the machine can fall into the snapshots of one trial, so nearly all must agree. */
+const AGREEING_SHARE = 0.75
+
+/**
+ * The direction of the effect is certain, so it gets no test and no confidence interval. It gets a verdict if the trials agree that
+ * it is large.
+ *
+ * @param paired the judgement from pairs, as for any other metric
+ * @returns null unless both sides have estimates. Whole cycles were short enough for ordinary pairs
+ */
+export function intervalEffect(
+  trials: readonly TrialRecord[],
+  labels: readonly [baseline: string, other: string],
+  paired: PairedJudgement,
+): IntervalEffect | null {
+  const [ofBaseline = [], ofOther = []] = labels.map((label) =>
+    trials.flatMap(({ arm, block, cycle, metrics }) =>
+      arm === label && block > 0 && CYCLE_TAIL in metrics ? (cycle ?? []) : [],
+    ),
+  )
+  const cycles = [...ofBaseline, ...ofOther]
+  if (paired.pairs === 0 || cycles.some(({ isEstimate }) => !isEstimate)) return null
+  const intervalsMs = [ofBaseline, ofOther].map((own) => median(own.map(({ intervalMs }) => intervalMs)))
+  const values = cycles.flatMap((cycle): readonly Estimate[] => {
+    const [baselineUs = null, otherUs = null] = intervalsMs.map((intervalMs) => p99AtInterval(cycle, intervalMs))
+    return baselineUs === null || otherUs === null ? [] : [[baselineUs, otherUs]]
+  })
+  if (values.length < cycles.length) return null
+  const ratios = values.map(([baselineUs, otherUs]) => otherUs / baselineUs)
+  const ratio = median(values.map(([, otherUs]) => otherUs)) / median(values.map(([baselineUs]) => baselineUs))
+  const isLarge = values.filter(isLargeEffect).length >= AGREEING_SHARE * values.length
+  const isSmall = ratios.every((each) => Math.abs(Math.log(each)) < Math.log1p(THRESHOLDS.minEffect))
+  const direction = ratio < 1 ? 'better' : 'worse'
+  const withoutEffect = isSmall && paired.pairs >= INTERVAL_PAIRS_MAX ? 'no-difference' : 'inconclusive'
+  return {
+    ...paired,
+    values,
+    ratio,
+    interval: null,
+    verdict: isLarge ? direction : withoutEffect,
+    isSettled: isLarge || paired.pairs >= INTERVAL_PAIRS_MAX,
+    leaning: isSmall ? 'no-difference' : direction,
+    morePairs: null,
+    sharedSnapshots: {
+      count: cycles.reduce((sum, { snapshots = 0 }) => sum + snapshots, 0),
+      lowestRatio: Math.min(...ratios),
+      highestRatio: Math.max(...ratios),
+    },
+  }
+}
+
+function isLargeEffect(estimate: Estimate): boolean {
+  const { amount, share } = THRESHOLDS.gains[CYCLE_TAIL] ?? { amount: 0, share: 0 }
+  const higherUs = Math.max(...estimate)
+  return higherUs - Math.min(...estimate) >= Math.max(amount, share * higherUs)
+}
