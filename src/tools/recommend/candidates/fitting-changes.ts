@@ -222,6 +222,7 @@ function factsOf(plan: RunPlan, { syncMs, server, release, host }: FittingOption
     ),
     logSpeed: null,
     hangWaitMs: null,
+    hasRate: recordedRate(plan) !== null,
     measuresCycle: hasCostlySnapshots(planAtLoad(plan, 'ordinary')),
     hasRoomFor: () => true,
   }

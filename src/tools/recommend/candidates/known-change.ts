@@ -121,6 +121,8 @@ export interface EnsembleFacts {
   readonly otherShare?: number
   /** The longest wait of a client in a hang, as measured; null: it is not. */
   readonly hangWaitMs: number | null
+  /** Whether the request rate of the user's servers is known. */
+  readonly hasRate: boolean
   /** Whether the trials measure the latency over a snapshot cycle. */
   readonly measuresCycle: boolean
   /** Today's p99 over a snapshot cycle; absent until it is measured. */

@@ -158,12 +158,18 @@ export function reviewCompression({ snapshotBytes, production }: EnsembleFacts):
   return withLibrary(production, 'snappy', question)
 }
 
-export function reviewZgc({ java, measuresCycle, cycle, production: { longestPauseMs } }: EnsembleFacts): Review {
+export function reviewZgc({ java, measuresCycle, hasRate, cycle, production }: EnsembleFacts): Review {
+  const { longestPauseMs } = production
   const period = observedPeriod(longestPauseMs)
   // The pause monitor of a server reports 0 for all pauses below its threshold.
   const pauseMs = longestPauseMs?.value ?? 0
   if (period !== null && pauseMs > 0 && pauseMs < NOTICED_PAUSE_MS)
     return { dismissal: `The longest pause in ${period} took only ${durationText(pauseMs, 2)}.` }
+  if (!hasRate)
+    return {
+      dismissal:
+        'A short trial has too few collections to judge a collector. Add --average-writes or --from to test it at your load.',
+    }
   const dismissal = pauseMs === 0 && cycle !== undefined ? whyPausesAreSmall(cycle) : null
   if (dismissal !== null) return { dismissal }
   return {

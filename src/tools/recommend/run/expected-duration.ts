@@ -74,8 +74,11 @@ export function expectedTrials(candidates: readonly Candidate[]): number {
 export function expectedRunMs(task: RecommendTask): number {
   const { budget, plan, isRaceOnly, isForProduction = false, candidates = [] } = task
   const trialMs = expectedTrialMs(plan, task)
-  const entrants = entrantsOf(candidates, plan, null).filter(
-    ({ isOnlyForCapacity }) => !isForProduction || isOnlyForCapacity !== true,
+  const all = entrantsOf(candidates, plan, null).filter(needsPairs)
+  // With a large tree, only the first candidate starts in time for a change in peak throughput.
+  const entrants = all.filter(
+    ({ isOnlyForCapacity }, place) =>
+      isOnlyForCapacity !== true || (!isForProduction && (task.capacityWithinMs === undefined || place === 0)),
   )
   const trials = Math.min(
     budget.kind === 'trials' ? budget.count : Infinity,
@@ -86,7 +89,7 @@ export function expectedRunMs(task: RecommendTask): number {
   const warmJvmsMs = isOnApache ? TRIAL_TIMES.warmJvms * trialMs : 0
   const beforeMs =
     TRIAL_TIMES.calibration * trialMs +
-    (task.keepsEnsembles === true ? (1 + entrants.filter(needsPairs).length) * newServersTrialMs(plan) : warmJvmsMs) +
+    (task.keepsEnsembles === true ? (1 + entrants.length) * newServersTrialMs(plan) : warmJvmsMs) +
     (isForProduction ? surveyMsOf(plan) : 0)
   return Math.min(
     budget.kind === 'time' ? budget.ms : Infinity,

@@ -64,8 +64,8 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
   const isSearched = ({ source, settings }: Candidate): boolean =>
     isWide && source === 'own' && Object.keys(settings).every((key) => space.start.has(key))
   const all = (plan === null ? candidates : entrantsOf(candidates, plan, first)).filter((each) => !isSearched(each))
-  const isTooLate = (candidate: Candidate): boolean =>
-    candidate.isOnlyForCapacity === true && needsPairs(candidate) && log.tookMs >= (run.capacityWithinMs ?? Infinity)
+  const mayBeTooLate = (candidate: Candidate): boolean =>
+    run.capacityWithinMs !== undefined && candidate.isOnlyForCapacity === true && needsPairs(candidate)
   const race: Race = new Race({
     log,
     budget,
@@ -76,7 +76,7 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
     ...(onRows && { onRows }),
     onCandidate: (candidate) => {
       const done = [candidate, ...race.rows.map((row) => row.candidate)].map(({ name }) => name)
-      const waiting = all.filter((each) => needsPairs(each) && !done.includes(each.name) && !isTooLate(each))
+      const waiting = all.filter((each) => needsPairs(each) && !done.includes(each.name) && !mayBeTooLate(each))
       onStage?.({
         kind: 'candidate',
         label: candidate.label,
@@ -112,7 +112,8 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
     )
   for (const candidate of judged.filter(({ isForObjective }) => isForObjective !== true)) {
     if (isInPlace(candidate.settings, race)) continue
-    if (isTooLate(candidate)) race.record(rowWithoutPairs(candidate, 'no-time'))
+    if (mayBeTooLate(candidate) && log.tookMs >= (run.capacityWithinMs ?? 0))
+      race.record(rowWithoutPairs(candidate, 'no-time'))
     else await race.judge(candidate)
   }
   await race.giveSecondChances()

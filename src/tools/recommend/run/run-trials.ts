@@ -227,6 +227,7 @@ async function measureFinalConfiguration(
       tolerate: task.tolerate,
       constraints: task.constraints,
       cores: task.host.cores,
+      isTreeLarge: task.capacityWithinMs !== undefined,
       pricesSecurity: task.facts.startFile !== null && task.todayPlan === undefined,
     },
     saved,

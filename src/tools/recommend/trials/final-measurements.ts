@@ -63,6 +63,8 @@ interface FinalMeasurementsTask {
   readonly cores: number
   /** Whether the result says how to get the price of encryption. */
   readonly pricesSecurity: boolean
+  /** Leaves out the saturation point, which needs a new ensemble and its warm-up. Default false. */
+  readonly isTreeLarge?: boolean
 }
 
 export interface FinalMeasurementsOptions {
@@ -93,7 +95,7 @@ export const MEASUREMENTS: Measurements = {
 }
 
 export async function runFinalMeasurements(
-  { plan, tree, tolerate, constraints, cores, pricesSecurity }: FinalMeasurementsTask,
+  { plan, tree, tolerate, constraints, cores, pricesSecurity, isTreeLarge = false }: FinalMeasurementsTask,
   kept: SavedMeasurements,
   measurements: Measurements,
   options: FinalMeasurementsOptions,
@@ -126,7 +128,8 @@ export async function runFinalMeasurements(
       ? null
       : notMeasured(`servers and clients share ${counted(cores, 'core')}, so fewer servers look faster`)) ??
     (await inTime('losses', () => measurements.losses(plan, { lost, constraints }, limited)))
-  const saturation = byHttp ?? (await inTime('knee', () => measurements.saturation(plan, limited)))
+  const forLargeTree = isTreeLarge ? notMeasured('with a large tree, it is measured only if you give a --budget') : null
+  const saturation = byHttp ?? forLargeTree ?? (await inTime('knee', () => measurements.saturation(plan, limited)))
   const security = notMeasured('add a profile such as --profile tls-client, to measure its cost in paired trials')
   return { recovery, losses, knee: saturation, ...(pricesSecurity && plan.clients.tls === 'none' && { security }) }
 }
