@@ -42,6 +42,8 @@ export function newServersTrialMs(plan: RunPlan): number {
 
 /** The pairs of all changes together need the time of so many trials with failures. */
 export const ADVICE_SURVEYS = 2
+/** Measured on two cores, in the time that the state adds to a start. */
+const RECOVERY_STARTS = 6
 /** Measured on two cores, in the time of one usual trial. */
 export const TRIAL_TIMES = { calibration: 3, warmJvms: 16, finalMeasurements: 3, choices: 10 }
 /** A trial of a pair is shorter than a usual one. */
@@ -109,6 +111,8 @@ export function expectedClosingMs(task: RecommendTask, rows: readonly RaceRow[])
     candidates.some((each) => isOpen(each) && (!each.hasHiddenCost || each.answer !== undefined))
   const rehearsalMs = hasChanges ? rehearsalMsOf({ ...task, budget: { kind: 'time', ms: Infinity } }) : 0
   if (isForProduction) return rehearsalMs + (hasChanges ? ADVICE_SURVEYS * surveyMsOf(plan) : 0)
+  // The time of a restart needs new servers, and a leader that sends its whole tree.
+  if (task.capacityWithinMs !== undefined) return rehearsalMs + RECOVERY_STARTS * stateStartMs(plan)
   return (
     rehearsalMs +
     (TRIAL_TIMES.finalMeasurements + (facts.startFile === null ? TRIAL_TIMES.choices : 0)) * expectedTrialMs(plan, task)

@@ -42,7 +42,10 @@ export interface RecommendTask {
   readonly keepsJvms?: boolean
   /** With a large tree, the ensembles of the baseline and of one candidate keep running between their trials. */
   readonly keepsEnsembles?: boolean
-  /** A change for peak throughput gets pairs only if the trials before it took less time. Absent: the budget alone decides. */
+  /**
+   * Present for a large tree without `--budget`. A change for peak throughput gets pairs only if the trials before it took less time, and
+   * neither the saturation point nor the alternatives for new servers are measured.
+   */
   readonly capacityWithinMs?: number
   /** The verdicts of an earlier release on all its trials. They stand, and no trial runs. */
   readonly finished?: MeasuredRecommendation

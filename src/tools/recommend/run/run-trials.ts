@@ -174,6 +174,7 @@ async function withChoices(
   }))
   if (
     choices.length === 0 ||
+    context.task.capacityWithinMs !== undefined ||
     race.importance !== null ||
     searchTrialsOf(race).length === 0 ||
     checkTrials(plan, leftMs, context).servers === undefined
