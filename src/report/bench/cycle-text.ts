@@ -4,7 +4,7 @@ import { latencyText, percent } from '../../base/text/numbers.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { SnapshotCycle } from '../../harness/measure/costs/cost-metrics.ts'
-import { hasCostlySnapshots, snapshotIntervalMs } from '../../plan/model/planned-cycle.ts'
+import { hasCostlySnapshots, hasLargeSnapshots, snapshotIntervalMs } from '../../plan/model/planned-cycle.ts'
 import { costsOf } from '../../harness/measure/result/metric.ts'
 import { paragraph, type Document } from '../document/document.ts'
 import { leadingPhase } from './latency-table.ts'
@@ -38,6 +38,13 @@ function cycleText({ intervalMs, snapshotMs, share, isOfProduction }: SnapshotCy
 export function emptyEnsembleText({ state, remote }: Pick<RunPlan, 'state' | 'remote'>): string {
   return remote === null && (state?.tree ?? null) === null
     ? 'The test ensemble was almost empty. Use --tree or --from to test at your size.'
+    : ''
+}
+
+/** Empty unless the trials of `recommend` had a large tree, but no request rate of the user. */
+export function unknownSpikesText(plan: RunPlan): string {
+  return hasLargeSnapshots(plan) && plan.workload.ratePerSecond === undefined && plan.load.kind !== 'replay'
+    ? 'Snapshots of this tree can cause latency spikes, which depend on your write rate. Add --average-writes or --from to measure them.'
     : ''
 }
 

@@ -70,7 +70,7 @@ export function intervalEffect(
 }
 
 function isLargeEffect(estimate: Estimate): boolean {
-  const { amount, share } = THRESHOLDS.gains[CYCLE_TAIL] ?? { amount: 0, share: 0 }
-  const higherUs = Math.max(...estimate)
-  return higherUs - Math.min(...estimate) >= Math.max(amount, share * higherUs)
+  const lowerUs = Math.min(...estimate)
+  const noticedUs = THRESHOLDS.gains[CYCLE_TAIL]?.amount ?? 0
+  return Math.max(...estimate) >= Math.max(lowerUs + noticedUs, THRESHOLDS.factors.small * lowerUs)
 }

@@ -26,7 +26,7 @@ import { snapshotPaceOf } from '../../../tools/sizing/fewer-snapshots.ts'
 import { sizeValue } from '../../../tools/sizing/size-text.ts'
 import { UNSEEN_SETTINGS, type Sizing } from '../../../tools/sizing/sizing.ts'
 import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
-import { emptyEnsembleText, sharedMachineText } from '../../bench/cycle-text.ts'
+import { emptyEnsembleText, sharedMachineText, unknownSpikesText } from '../../bench/cycle-text.ts'
 import { paragraph, warnings, type Document } from '../../document/document.ts'
 import { capitalised } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
@@ -169,7 +169,7 @@ export function evidenceLines(recommendation: MeasuredRecommendation, hasFixes =
         .map((gap) => (hasFixes ? `${messageSentence(gap.what)} ${gap.mend}`.trim() : messageSentence(gap.what)))
         .join(' '),
     ),
-    paragraph(race.trialCount > 0 ? emptyEnsembleText(plan) : ''),
+    paragraph(race.trialCount > 0 ? emptyEnsembleText(plan) || unknownSpikesText(plan) : ''),
     paragraph(today?.cycle?.cycle === undefined ? '' : sharedMachineText(plan, [today.cycle.cycle])),
     paragraph(shortRunCaveat(recommendation)),
     paragraph(cpuLimitCaveat(recommendation)),
