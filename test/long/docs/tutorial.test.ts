@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest'
 import { beginTutorial, blockOf } from '../../integration/tutorial-steps.ts'
 import { homeOf } from '../../releases/releases.ts'
 
-test('steps 5 to 7 of the tutorial recommend a change, rehearse it and see it arrive', async () => {
+test('steps 5 to 7 of the tutorial recommend a change, rehearse it and find it applied', async () => {
   const { env, start, run } = await beginTutorial()
   // With the release in the cache of the tests, the command downloads nothing.
   const install = blockOf(5).script
