@@ -3,8 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { planFlags } from '../../src/plan/profiles/command-flags.ts'
-import { originOf, settingOrigin } from '../../src/plan/model/origin.ts'
-import type { OriginPath } from '../../src/plan/model/plan.ts'
+import { upgradePlan } from '../../src/plan/model/upgrade-plan.ts'
 import { checkCommand } from '../../src/report/recommend/check-command.ts'
 import { withTextsOnly } from './saved-plan.ts'
 import { planFor, readPlan } from '../../src/library/plan/planner.ts'
@@ -26,7 +25,8 @@ afterAll(() => {
 
 test('a file whose path reads like a profile stays a file', () => {
   const plan = readPlan({ config: FILE })
-  for (const each of [plan, withTextsOnly(plan)]) expect(checkCommand(each, FILE, 'new.cfg')).not.toContain('--profile')
+  for (const each of [plan, upgradePlan(withTextsOnly(plan))])
+    expect(checkCommand(each, FILE, 'new.cfg')).not.toContain('--profile')
 })
 
 test('a flag that zktune.ini sets stays in printed commands', () => {
@@ -45,10 +45,21 @@ test.each([
   { servers: '5', thorough: true },
 ])('a saved plan with only the texts has the same origins: %j', (flags) => {
   const plan = readPlan(flags)
-  const saved = withTextsOnly(plan)
-  const paths = Object.keys(plan.origins) as OriginPath[]
-  expect(paths.map((path) => originOf(saved, path))).toEqual(paths.map((path) => plan.typedOrigins?.[path]))
-  expect(saved.settings.map((each) => settingOrigin(each).kind)).toEqual(
-    plan.settings.map((each) => each.typedOrigin?.kind),
+  const saved = upgradePlan(withTextsOnly(plan))
+  expect(saved.typedOrigins).toEqual(plan.typedOrigins)
+  expect(saved.settings.map((each) => each.typedOrigin.kind)).toEqual(
+    plan.settings.map((each) => each.typedOrigin.kind),
   )
+})
+
+test('a saved plan without a list of gaps reports its ignored settings and its unmeasured logins', () => {
+  const { gaps } = upgradePlan({
+    ...withTextsOnly(readPlan({ config: FILE })),
+    notHonoured: [{ key: 'tcpKeepAlive', reason: 'it has no such option' }],
+    protectionGaps: [{ kind: 'replaced-kerberos' }],
+  })
+  expect(gaps).toMatchObject([
+    { kind: 'ignored', key: 'tcpKeepAlive', where: FILE },
+    { kind: 'protection', key: 'Kerberos', where: FILE },
+  ])
 })

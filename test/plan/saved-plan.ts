@@ -1,7 +1,15 @@
-import type { RunPlan } from '../../src/plan/model/plan.ts'
+import type { PlannedSetting, RunPlan } from '../../src/plan/model/plan.ts'
+import { upgradeSetting, type SavedPlan } from '../../src/plan/model/upgrade-plan.ts'
 
 /** The plan as release 0.1.0 saved it. */
-export function withTextsOnly(plan: RunPlan): RunPlan {
-  const text = JSON.stringify(plan, (key, value: unknown) => (key.startsWith('typedOrigin') ? undefined : value))
-  return JSON.parse(text) as RunPlan
+export function withTextsOnly(plan: RunPlan): SavedPlan {
+  const text = JSON.stringify(plan, (key, value: unknown) =>
+    key.startsWith('typedOrigin') || key === 'gaps' ? undefined : value,
+  )
+  return JSON.parse(text) as SavedPlan
+}
+
+/** @param origin as a plan prints it, such as `zoo.cfg:4` or `profile durable` */
+export function settingFrom(key: string, value: string, origin = 'test'): PlannedSetting {
+  return upgradeSetting({ key, value, origin })
 }

@@ -9,8 +9,8 @@ import { readPlan } from '../../library/plan/planner.ts'
  * @throws InvalidInput with all reasons why the saved plans cannot be repeated
  */
 export function refuseUnrepeatable(path: string, plans: readonly RunPlan[], isPartial: boolean, command: string): void {
-  // Later versions add parts to a plan. Defaults for missing parts could change the results; `named` and `typedOrigins` only serve printed commands.
-  const required = Object.keys(readPlan({})).filter((key) => key !== 'named' && key !== 'typedOrigins')
+  // Later versions add parts to a plan. Defaults for missing parts could change the results; `named` only serves printed commands.
+  const required = Object.keys(readPlan({})).filter((key) => key !== 'named')
   const secrets = plans.flatMap(({ settings }) => settings.filter(({ value }) => value.endsWith(HIDDEN)))
   const missing = required.filter((key) => plans.some((plan) => !(key in plan)))
   const reasons = new Set([

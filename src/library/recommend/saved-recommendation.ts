@@ -20,6 +20,7 @@ import { JOURNAL_FILE } from '../../tools/recommend/trials/journal.ts'
 import { recordsIn } from '../../tools/recommend/trials/trial-log.ts'
 import { pageAssets } from '../call/page-assets.ts'
 import { resultText } from '../../harness/measure/result/read-run.ts'
+import { upgradeResult } from '../../harness/measure/result/upgrade-result.ts'
 
 export const RECOMMENDATION_ENDINGS = ['.json', '.md', '.html'] as const
 
@@ -42,7 +43,7 @@ export function readRecommendation(path: string): SavedRecommendation | null {
     const result = JSON.parse(resultText(file)) as Partial<SavedRecommendation['result']> | null
     if (result?.command !== 'recommend' || result.schemaVersion !== 1 || result.line === undefined) return null
     const folder = basename(file) === RESULT_FILE ? dirname(file) : (result.folder ?? dirname(file))
-    return { folder, result: { folder, ...(result as SavedRecommendation['result']) } }
+    return { folder, result: { folder, ...upgradeResult(result as SavedRecommendation['result']) } }
   } catch {
     return null
   }

@@ -2,7 +2,6 @@
 import { errorText } from '../../base/kernel/errors.ts'
 import type { GapKind, PlanGap, RunPlan } from '../model/plan.ts'
 import { scaleGap } from '../model/state-text.ts'
-import { protectionGap } from './protection-gap.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 
@@ -11,17 +10,7 @@ const QUIET: readonly GapKind[] = ['replaced', 'shared-cores']
 
 /** The share of the state can change until the servers start, so its gap is not stored. */
 export function gapsOf(plan: RunPlan): readonly PlanGap[] {
-  return [scaleGap(plan) ?? [], storedGaps(plan)].flat()
-}
-
-/** Plans of earlier releases have only two parts of the list, in separate fields. */
-function storedGaps(plan: RunPlan): readonly PlanGap[] {
-  if (plan.gaps !== undefined) return plan.gaps
-  const where = plan.named?.config ?? 'the configuration'
-  return [
-    ...plan.notHonoured.map(({ key, reason, value = null }) => ignoredGap({ key, value, where }, reason)),
-    ...(plan.protectionGaps ?? []).map((gap) => protectionGap(gap, where)),
-  ]
+  return [scaleGap(plan) ?? [], plan.gaps].flat()
 }
 
 export function ignoredGap(setting: Pick<PlanGap, 'key' | 'value' | 'where'>, reason: string): PlanGap {
@@ -39,7 +28,7 @@ export function withRemarkedGap(
 }
 
 export function withGaps(plan: RunPlan, gaps: readonly PlanGap[]): RunPlan {
-  return gaps.length === 0 ? plan : { ...plan, gaps: [...(plan.gaps ?? []), ...gaps] }
+  return gaps.length === 0 ? plan : { ...plan, gaps: [...plan.gaps, ...gaps] }
 }
 
 export function isSameGap(one: PlanGap, other: PlanGap): boolean {

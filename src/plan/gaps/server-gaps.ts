@@ -14,7 +14,7 @@ import { cpuLimitText, ON_RUNNING_SERVERS, QUOTA_PERIOD_MS } from '../steps/cpu-
 export const RELEASE_KEY = 'release'
 
 /** The release that runs, or the one for which the built-in engine stands; null: unknown. */
-export function plannedRelease({ apache, gaps = [] }: RunPlan): Release | null {
+export function plannedRelease({ apache, gaps }: RunPlan): Release | null {
   return releaseOfVersion(apache?.version ?? gaps.find(({ key }) => key === RELEASE_KEY)?.value ?? null)
 }
 

@@ -38,7 +38,7 @@ export function withoutProvider(plan: RunPlan, { what, mend }: MissingProvider):
 }
 
 /** Undefined unless the plan runs without the user's metrics provider. */
-export function providerGapOf({ gaps = [] }: RunPlan): PlanGap | undefined {
+export function providerGapOf({ gaps }: RunPlan): PlanGap | undefined {
   return gaps.find(({ kind, key }) => kind === 'stand-in' && key === PROVIDER_KEY)
 }
 

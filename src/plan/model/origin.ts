@@ -45,17 +45,12 @@ export function originText(origin: Origin): string {
   }
 }
 
-export function originOf(plan: Origins & Partial<Pick<RunPlan, 'profiles'>>, path: OriginPath): Origin {
-  const typed = plan.typedOrigins?.[path]
-  if (typed !== undefined) return typed
-  const text = plan.origins[path]
-  const file: Origin = { kind: 'file', file: text }
-  // The name of a file can read like any other origin.
-  return text === plan.profiles?.cluster ? file : savedOrigin(text, () => file)
+export function originOf({ typedOrigins }: Origins, path: OriginPath): Origin {
+  return typedOrigins[path]
 }
 
-export function settingOrigin({ origin, typedOrigin }: PlannedSetting): Origin {
-  return typedOrigin ?? savedOrigin(origin, (name) => ({ kind: 'step', name }))
+export function settingOrigin({ typedOrigin }: PlannedSetting): Origin {
+  return typedOrigin
 }
 
 /** Both fields of a plan for these origins. */
@@ -72,21 +67,4 @@ export function withOriginsMapped(plan: RunPlan, map: (origin: Origin, path: Ori
 
 export function withOrigins(plan: RunPlan, changed: Partial<Record<OriginPath, Origin>>): RunPlan {
   return withOriginsMapped(plan, (origin, path) => changed[path] ?? origin)
-}
-
-/** Plans that release 0.1.0 saved have only the texts. This reads the texts of that release, whatever `originText` writes. */
-function savedOrigin(text: string, otherwise: (text: string) => Origin): Origin {
-  if (text === 'default') return BY_DEFAULT
-  const parts = text.split(/, (?=--|ZKTUNE_)/)
-  if (parts.length > 1) return byAll(parts.map((part) => savedOrigin(part, otherwise)))
-  if (text.startsWith('--')) return byFlag(text)
-  const variable = /^ZKTUNE_([A-Z_]+)$/.exec(text)?.[1]
-  if (variable !== undefined)
-    return { kind: 'flag', flag: `--${variable.toLowerCase().replaceAll('_', '-')}`, setIn: text }
-  if (/zktune\.ini(:\d+)?$/.test(text)) return { kind: 'flag', flag: UNKNOWN_FLAG, setIn: text }
-  const name = /^profile ([^/\\]+)$/.exec(text)?.[1]
-  if (name !== undefined) return { kind: 'profile', name }
-  const [, property, where, file] = /^(?:-D(\S+) in )?((.+):\d+)$/.exec(text) ?? []
-  if (where === undefined || file === undefined) return otherwise(text)
-  return { kind: 'line', file, where, ...(property === undefined ? {} : { property }) }
 }

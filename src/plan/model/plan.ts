@@ -289,8 +289,8 @@ export interface PlannedSetting {
   readonly value: string
   /** The text of the origin: `profile durable`, `zoo.cfg:3`. */
   readonly origin: string
-  /** Absent in plans of release 0.1.0; `settingOrigin` reads both. */
-  readonly typedOrigin?: Origin
+  /** Release 0.1.0 did not save it. @upgraded */
+  readonly typedOrigin: Origin
   /** The real value, if `value` hides it. */
   readonly secret?: Secret
 }
@@ -457,12 +457,12 @@ export interface RunPlan {
   readonly replaced: readonly { readonly key: string; readonly reason: string }[]
   /** Warnings about the given settings. They do not prevent the run. */
   readonly remarks: readonly PlanRemark[]
-  /** Every way in which the run differs from the user's input. Read it with `gapsOf`, because earlier releases lack it. */
-  readonly gaps?: readonly PlanGap[]
+  /** Every way in which the run differs from the user's input, except for the scale of `state`, which `gapsOf` adds. @upgraded */
+  readonly gaps: readonly PlanGap[]
   /** The text of each origin: `default`, `profile durable`, `zoo.cfg`, `--duration`. */
   readonly origins: Readonly<Record<OriginPath, string>>
-  /** Absent in plans of release 0.1.0; `originOf` reads both. */
-  readonly typedOrigins?: Readonly<Record<OriginPath, Origin>>
+  /** Release 0.1.0 did not save them. @upgraded */
+  readonly typedOrigins: Readonly<Record<OriginPath, Origin>>
 }
 
 export type Origin =

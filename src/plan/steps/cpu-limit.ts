@@ -75,13 +75,13 @@ export function appliedCores(plan: RunPlan): number | null {
   return unappliedCpuLimit(plan) === undefined ? (plan.cpuLimit?.cores ?? null) : null
 }
 
-export function unappliedCpuLimit({ gaps = [] }: RunPlan): PlanGap | undefined {
+export function unappliedCpuLimit({ gaps }: RunPlan): PlanGap | undefined {
   return gaps.find(({ key }) => key === CPU_LIMIT)
 }
 
 /** @param limit null: none */
 export function withCpuLimit(plan: RunPlan, limit: PlannedCpuLimit | null): RunPlan {
-  const changed = { ...plan, ...(plan.gaps && { gaps: plan.gaps.filter(({ key }) => key !== CPU_LIMIT) }) }
+  const changed = { ...plan, gaps: plan.gaps.filter(({ key }) => key !== CPU_LIMIT) }
   delete changed.cpuLimit
   return limit === null ? changed : { ...changed, cpuLimit: limit }
 }

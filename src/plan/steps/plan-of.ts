@@ -429,6 +429,7 @@ function assemble(
       ...shownFacts(remark),
       ...(remark.kind === 'unworkable' ? { isUnworkable: true } : {}),
     })),
+    gaps: [],
     ...plannedOrigins({
       engine: flags.engine.origin,
       voters: layers.voters.origin,

@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { zktune, type Ran } from '../zktune.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 let folder: string
 
@@ -23,7 +24,7 @@ function rerunOf(result: BenchResult, ...words: string[]): Promise<Ran> {
 }
 
 test('a secret that was not saved is named before anything starts', async () => {
-  const settings = [{ key: 'ssl.keyStore.password', value: '(hidden)', origin: 'zoo.cfg:3' }]
+  const settings = [settingFrom('ssl.keyStore.password', '(hidden)', 'zoo.cfg:3')]
   const { code, stderr } = await rerunOf({ ...RESULT, plan: { ...RESULT.plan, settings } })
   expect(code).toBe(2)
   expect(stderr).toContain('ssl.keyStore.password is a secret')

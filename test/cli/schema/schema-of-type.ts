@@ -124,7 +124,11 @@ class SchemaMaker {
       const schema = this.#reference(this.#checker.getTypeOfSymbol(property))
       return [property.name, { ...this.#described(property), ...schema }] as const
     })
-    const required = properties.filter(({ flags }) => !(flags & ts.SymbolFlags.Optional)).map(({ name }) => name)
+    // Results of earlier releases lack a field that `upgradeResult` fills, and they have the same schema version.
+    const required = properties
+      .filter(({ flags }) => !(flags & ts.SymbolFlags.Optional))
+      .filter((property) => property.getJsDocTags().every(({ name }) => name !== 'upgraded'))
+      .map(({ name }) => name)
     return { type: 'object', required, properties: Object.fromEntries(schemas) }
   }
 

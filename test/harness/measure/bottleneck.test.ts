@@ -23,6 +23,7 @@ import {
   RESULT,
   resultWith,
 } from '../../report/bench/bench-example.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 /** Eight seconds of writes in a closed loop, on three servers with nothing at its limit. */
 const USUAL = {
@@ -87,7 +88,7 @@ function runOf(changes: Partial<typeof USUAL>): BenchResult {
   }))
   const plan: RunPlan = {
     ...RESULT.plan,
-    settings: Object.entries(run.settings).map(([key, value]) => ({ key, value, origin: 'test' })),
+    settings: Object.entries(run.settings).map(([key, value]) => settingFrom(key, value)),
     workload: { ...RESULT.plan.workload, sessions: Math.min(16, run.inFlight), inFlight: Math.ceil(run.inFlight / 16) },
     ...run.plan,
   }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { checkMachine, type MachineRoom } from '../../../src/harness/measure/machine/machine-check.ts'
 import type { RunPlan, Workload } from '../../../src/plan/model/plan.ts'
 import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 const GIB = 2 ** 30
 const ROOM: MachineRoom = {
@@ -73,7 +74,7 @@ test('refuses more sessions than a server can open, although the generators can'
 
 test('refuses a rate only if the log between two snapshots cannot fit', () => {
   const load = { kind: 'open', ratePerSecond: 100, arrivals: 'constant' } as const
-  const settings = [{ key: 'snapCount', value: '100', origin: '--set' }]
+  const settings = [settingFrom('snapCount', '100', '--set')]
   expect(() => check({ mix: { set: 1 } }, 100_000, { load })).toThrow(/logs need up to .* GiB.*300 MiB are free/)
   check({ mix: { set: 1 } }, 100_000, { load, settings })
   check({ mix: { get: 1 } }, 100_000, { load })

@@ -2,9 +2,10 @@ import { plainShape } from '../../../src/plan/workload/workload-shape.ts'
 import type { Workload } from '../../../src/plan/model/plan.ts'
 import { expect, test } from 'vitest'
 import { checkSessionRoom } from '../../../src/harness/measure/generators/session-room.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 function check(sessions: number, voters: number, maxClientCnxns: string | null): void {
-  const setting = { key: 'maxClientCnxns', value: maxClientCnxns ?? '', origin: 'test' }
+  const setting = settingFrom('maxClientCnxns', maxClientCnxns ?? '')
   checkSessionRoom({
     remote: null,
     settings: maxClientCnxns === null ? [] : [setting],
@@ -40,7 +41,7 @@ test('observers accept sessions, a leader with leaderServes=no does not', () => 
     keyCount: 1,
     shape: plainShape(1),
   }
-  const leaderServes = { key: 'leaderServes', value: 'no', origin: 'test' }
+  const leaderServes = settingFrom('leaderServes', 'no')
   checkSessionRoom({ remote: null, settings: [], voters: 3, observers: 2, workload })
   const check = (): void =>
     checkSessionRoom({ remote: null, settings: [leaderServes], voters: 3, observers: 2, workload })
@@ -51,7 +52,7 @@ test('short sessions of the workload count too', () => {
   const room = (mix: Workload['mix']): void => {
     const shape = { ...plainShape(1), parties: 3, stormSize: 25 }
     const workload = { name: 'test', mix, sessions: 2, inFlight: 2, valueSizeBytes: 1, keyCount: 1, shape }
-    const setting = { key: 'maxClientCnxns', value: '1', origin: 'test' }
+    const setting = settingFrom('maxClientCnxns', '1')
     checkSessionRoom({ remote: null, settings: [setting], voters: 1, observers: 0, workload })
   }
   expect(() => room({ connect: 1 })).toThrow(/needs 6 sessions/)

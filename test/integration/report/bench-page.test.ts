@@ -14,6 +14,7 @@ import { openBrowser, type Browser } from './browser.ts'
 import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from './opened-page.ts'
 import { has } from '../../support/machine.ts'
 import { htmlText } from '../../../src/report/document/html.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 const CHARTS = ['load', 'calibration', 'percentiles', 'stages', 'time', 'cpu', 'memory', 'syncs']
 
@@ -128,7 +129,7 @@ describe.runIf(has('chromium'))('the page of a benchmark in Chromium', () => {
         ...plan,
         profiles: { ...plan.profiles, cluster: hostile },
         workload: { ...plan.workload, name: hostile },
-        settings: [{ key: 'tickTime', value: hostile, origin: `${hostile}.cfg:3` }],
+        settings: [settingFrom('tickTime', hostile, `${hostile}.cfg:3`)],
       },
     }
     await withPage(browser, htmlText(benchDocument(named), pageAssets()), { width: 360 }, async (page) => {

@@ -7,6 +7,7 @@ import { requireClasses } from '../../../src/harness/ensemble/apache/required-cl
 import type { Caller } from '../../../src/library/call/caller.ts'
 import { engineWarnings, planComparison } from '../../../src/library/compare/compare-request.ts'
 import { simulate } from '../../tools/compare/simulated-machine.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'engine-choice-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -61,11 +62,11 @@ test('a metrics provider that the installation lacks is refused in one sentence'
   const installation = findZooKeeper({ home: folder, environment: {} })
   const check = (value: string) => () =>
     requireClasses(
-      [{ key: 'metricsProvider.className', value: `org.apache.zookeeper.metrics.${value}`, origin: 'zoo.cfg:4' }],
+      [settingFrom('metricsProvider.className', `org.apache.zookeeper.metrics.${value}`, 'zoo.cfg:4')],
       installation,
     )
   expect(check('prometheus.PrometheusMetricsProvider')).toThrow(/needs the jar zookeeper-prometheus-metrics/)
-  const own = [{ key: 'watchManagerName', value: 'net.example.Watches', origin: 'zoo.cfg:4' }]
+  const own = [settingFrom('watchManagerName', 'net.example.Watches', 'zoo.cfg:4')]
   expect(() => requireClasses(own, { ...installation, layout: 'debian' })).toThrow(/needs the class net/)
   expect(check('impl.NullMetricsProvider')).not.toThrow()
 })

@@ -9,6 +9,7 @@ import type {
 } from '../../../src/harness/measure/result/bench-result.ts'
 import type { DiskFigures } from '../../../src/harness/measure/machine/disk-probe.ts'
 import { headlineOf } from '../../../src/harness/measure/result/headline.ts'
+import { upgradePlan } from '../../../src/plan/model/upgrade-plan.ts'
 
 export const LATENCY: LatencySummary = {
   count: 1_234_567,
@@ -145,7 +146,7 @@ export const RESULT: BenchResult = {
   command: 'bench',
   startedAt: '2026-11-22T20:00:00.000Z',
   seed: 42,
-  plan: {
+  plan: upgradePlan({
     engine: 'builtin',
     apache: null,
     remote: null,
@@ -199,7 +200,7 @@ export const RESULT: BenchResult = {
       'workload.keyCount': 'profile mixed',
       'workload.shape': 'default',
     },
-  },
+  }),
   environment: {
     zktune: '0.1.0',
     node: 'v20.20.2',

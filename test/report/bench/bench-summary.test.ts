@@ -6,6 +6,10 @@ import { benchText } from '../../../src/report/bench/bench-document.ts'
 import { nextCommand } from '../../../src/report/bench/next-command.ts'
 import type { Style } from '../../../src/report/document/style.ts'
 import { bootOf, CAPACITY, OPEN, RESULT, resultWith } from './bench-example.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
+import { withOrigins } from '../../../src/plan/model/origin.ts'
+import { ignoredGap, withGaps } from '../../../src/plan/gaps/plan-gaps.ts'
+import type { RunPlan } from '../../../src/plan/model/plan.ts'
 
 const STYLE: Style = { hasColour: false, hasUnicode: true, columns: 80 }
 const SAVED_IN = '/runs/2026-11-22T20-00-00-mixed-42'
@@ -14,6 +18,12 @@ const OVERLOADED = { clientLimited: 'it used 97 % of a core' }
 const UNSTEADY = { steady: false, unsteadyBecause: 'it varied by 52 %' }
 
 const summaryOf = (result: BenchResult): string => benchSummary(result, SAVED_IN, STYLE)
+
+const OF_FILE = { voters: { kind: 'file', file: 'conf/zoo.cfg' } } as const
+
+function ignoring(key: string): RunPlan {
+  return withGaps(RESULT.plan, [ignoredGap({ key, value: null, where: 'zoo.cfg' }, 'not supported')])
+}
 
 describe('the summary of a bench', () => {
   test('begins with the answer, then the subject, throughput, latency and precision', () => {
@@ -41,12 +51,10 @@ describe('the summary of a bench', () => {
     const { plan } = RESULT
     const software = [{ name: 'Apache ZooKeeper', version: '3.8.0' }]
     const result = resultWith([CAPACITY], {
-      plan: {
-        ...plan,
-        engine: 'apache',
-        profiles: { ...plan.profiles, cluster: 'conf/zoo.cfg' },
-        origins: { ...plan.origins, voters: 'conf/zoo.cfg' },
-      },
+      plan: withOrigins(
+        { ...plan, engine: 'apache', profiles: { ...plan.profiles, cluster: 'conf/zoo.cfg' } },
+        OF_FILE,
+      ),
       boots: [{ ...bootOf([CAPACITY]), software }],
     })
     const text = summaryOf(result)
@@ -56,7 +64,7 @@ describe('the summary of a bench', () => {
 
   test('suggests Apache ZooKeeper for a file, where it is installed', () => {
     const { plan } = RESULT
-    const ofFile = resultWith([CAPACITY], { plan: { ...plan, origins: { ...plan.origins, voters: 'conf/zoo.cfg' } } })
+    const ofFile = resultWith([CAPACITY], { plan: withOrigins(plan, OF_FILE) })
     expect(nextCommand(ofFile, true)).toMatch(/^zktune bench --engine apache --config \S+/)
     expect(nextCommand(ofFile, false)).not.toContain('apache')
     expect(nextCommand(resultWith([CAPACITY]), true)).not.toContain('apache')
@@ -98,12 +106,12 @@ describe('the summary of a bench', () => {
     ['serverCnxnFactory', 'the built-in engine ignores serverCnxnFactory. Fix: measure with --engine apache.'],
     ['clientCnxnSocket', 'this run ignores clientCnxnSocket; the details give the reasons.'],
   ])('sends the user to Apache ZooKeeper only if it reads the ignored key: %s', (key, warning) => {
-    const text = summaryOf(resultWith([CAPACITY], { plan: { ...RESULT.plan, notHonoured: [{ key, reason: '' }] } }))
+    const text = summaryOf(resultWith([CAPACITY], { plan: ignoring(key) }))
     expect(text.replaceAll(/\s+/g, ' ')).toContain(warning)
   })
 
   test('names the line that turns off syncing, because no profile overrides it', () => {
-    const settings = [{ key: 'forceSync', value: 'no', origin: 'zoo.cfg:4' }]
+    const settings = [settingFrom('forceSync', 'no', 'zoo.cfg:4')]
     const result = resultWith([CAPACITY], { durability: 'unsynced' })
     const text = summaryOf({ ...result, plan: { ...result.plan, settings, isUnsafe: true } })
     expect(text.replaceAll(/\s+/g, ' ')).toContain('Fix: forceSync=yes in zoo.cfg:4.')
@@ -117,7 +125,7 @@ describe('the summary of a bench', () => {
       partial: true,
       durability: 'unsynced',
       environment: { ...RESULT.environment, isLogApart: false },
-      plan: { ...RESULT.plan, notHonoured: [{ key: 'flushDelay', reason: 'not supported' }] },
+      plan: ignoring('flushDelay'),
     })
     const thresholds = judge([parseThreshold('errors==0'), parseThreshold('all.p99<1us')], result)
     const lines = summaryOf({ ...result, thresholds })

@@ -3,6 +3,7 @@ import { compareDocument, compareText } from '../../../src/report/compare/compar
 import { IntervalChart } from '../../../src/report/document/terminal/interval-chart.ts'
 import { comparisonExample } from './compare-example.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
+import { byFlag, plannedOrigins } from '../../../src/plan/model/origin.ts'
 
 const STYLE = { hasColour: false, hasUnicode: true, columns: 80 }
 
@@ -89,7 +90,7 @@ describe('a comparison on a terminal', () => {
         load: { kind: 'open', ratePerSecond: 500, arrivals: 'constant' } as const,
         durationMs: 9_000,
         profiles: { ...plan.profiles, security: 'tls-client' },
-        origins: { ...plan.origins, durationMs: '--duration', warmupMs: '--warmup' },
+        ...plannedOrigins({ ...plan.typedOrigins, durationMs: byFlag('--duration'), warmupMs: byFlag('--warmup') }),
       },
     }))
     const comparisons = example.comparisons.map((each) => ({

@@ -6,16 +6,14 @@ import { usualMetrics } from '../../../src/tools/compare/compared-metric.ts'
 import { normal } from '../../base/stats/simulated-boots.ts'
 import { arm } from '../../harness/trial/simulated-trial.ts'
 import { RESULT } from '../bench/bench-example.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 const PAIRS = 12
 
 /** Twelve simulated pairs of two files, of which the second is as fast as the first times `factor`. */
 export function comparisonExample({ factor = 0.8, noise = 0.03 } = {}): CompareResult {
   const snapCount = (value: string, origin: string): Pick<typeof RESULT.plan, 'settings'> => ({
-    settings: [
-      { key: 'initLimit', value: '10', origin: 'profile small-cluster' },
-      { key: 'snapCount', value, origin },
-    ],
+    settings: [settingFrom('initLimit', '10', 'profile small-cluster'), settingFrom('snapCount', value, origin)],
   })
   const arms = [
     arm('A', 'old.cfg', snapCount('100000', 'old.cfg:7')),

@@ -13,6 +13,7 @@ import { parseObjective } from '../../../src/tools/recommend/facts/objective.ts'
 import { headroomOf } from '../../../src/tools/recommend/race/headroom.ts'
 import { AFTERWARDS, BETTER, recommendationWith, ruled, searchRow, START, withRow } from './recommendation-example.ts'
 import { writtenFiles } from './written-files.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 function filesOf(
   recommendation: MeasuredRecommendation,
@@ -281,7 +282,7 @@ test('a new zoo.cfg lists the settings for its security', () => {
   expect(fresh).toMatch(/^secureClientPort=2281$.*^ssl\.keyStore\.location=/ms)
   expect(fresh).not.toMatch(/^clientPort/m)
   expect(filesOf(recommendation, null).get('zoo.cfg')).not.toContain('security profile')
-  const sslQuorum = { key: 'sslQuorum', value: 'true', origin: 'profile tls-quorum' }
+  const sslQuorum = settingFrom('sslQuorum', 'true', 'profile tls-quorum')
   const between = { ...plan, settings: [...plan.settings, sslQuorum] }
   const withPeers = filesOf({ ...recommendation, plan: between, recommendedPlan: between }, null).get('zoo.cfg')
   expect(withPeers).toMatch(/^sslQuorum=true\n[^]*\nssl\.quorum\.keyStore\.location=/m)

@@ -58,8 +58,8 @@ describe('recovery times', () => {
 })
 
 test('connectionLimit allows every client to connect twice from one address', () => {
-  const server = { settings: [{ key: 'maxClientCnxns', value: '4' }] }
+  const server = { gaps: [], settings: [{ key: 'maxClientCnxns', value: '4' }] }
   expect(connectionLimit(server, 16).map(({ to }) => to)).toEqual(['40'])
-  expect(connectionLimit({ settings: [] }, 30)).toEqual([])
-  expect(connectionLimit({ settings: [{ key: 'maxClientCnxns', value: '0' }] }, 900)).toEqual([])
+  expect(connectionLimit({ gaps: [], settings: [] }, 30)).toEqual([])
+  expect(connectionLimit({ gaps: [], settings: [{ key: 'maxClientCnxns', value: '0' }] }, 900)).toEqual([])
 })

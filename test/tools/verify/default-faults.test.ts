@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { checkFaults, parseFault } from '../../../src/harness/fault/fault-plan.ts'
 import { defaultFaults } from '../../../src/tools/verify/default-faults.ts'
+import { settingFrom } from '../../plan/saved-plan.ts'
 
 function schedule(durationMs: number, voters = 3): readonly string[] {
-  return defaultFaults({ durationMs, voters, settings: [{ key: 'tickTime', value: '1000', origin: 'default' }] })
+  return defaultFaults({ durationMs, voters, settings: [settingFrom('tickTime', '1000', 'default')] })
 }
 
 test('pauses the leader until another one takes over, and kills all servers', () => {

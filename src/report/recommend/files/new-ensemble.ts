@@ -22,6 +22,8 @@ import {
 } from './java-env.ts'
 import { commentedSettings, jvmEvidence } from './zoo-cfg-file.ts'
 import type { CommentedSetting } from './zoo-cfg-text.ts'
+import { BY_DEFAULT } from '../../../plan/model/origin.ts'
+import { plannedSetting } from '../../../plan/model/planned-setting.ts'
 
 export interface NewEnsemble extends Omit<ServerPlan, 'settings'> {
   readonly zookeeperVersion: string
@@ -42,7 +44,7 @@ const WORDS_KEY = '4lw.commands.whitelist'
 const WORDS = 'srvr,ruok,mntr,conf,envi'
 
 const WITHOUT_PROFILE: Omit<ServerPlan, 'voters' | 'observers'> = {
-  settings: Object.entries(NEW_SETTINGS).map(([key, value]) => ({ key, value: String(value), origin: 'default' })),
+  settings: Object.entries(NEW_SETTINGS).map(([key, value]) => plannedSetting(key, String(value), BY_DEFAULT)),
   clients: { tls: 'none', auth: 'none' },
   splitsLog: false,
 }

@@ -68,7 +68,7 @@ export function connectionLimit(
   plan: WrittenSettings & Pick<RunPlan, 'gaps'>,
   sessions: number,
 ): readonly RaisedLimit[] {
-  const lifted = plan.gaps?.find(({ kind, key }) => kind === 'lifted-limit' && key === 'maxClientCnxns')
+  const lifted = plan.gaps.find(({ kind, key }) => kind === 'lifted-limit' && key === 'maxClientCnxns')
   const from = lifted === undefined ? settingsOf(plan).written('maxClientCnxns') : lifted.value
   const needed = raisedConnectionLimit(from, sessions)
   if (needed === null) return []

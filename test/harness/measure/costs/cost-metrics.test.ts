@@ -11,6 +11,7 @@ import { gcPausesOf } from '../../../../src/harness/measure/run/gc-pauses.ts'
 import { metricName, parseMetric } from '../../../../src/harness/measure/result/metric.ts'
 import { judge, parseRateObjective, parseThreshold } from '../../../../src/harness/measure/result/threshold.ts'
 import { RESULT } from '../../../report/bench/bench-example.ts'
+import { settingFrom } from '../../../plan/saved-plan.ts'
 
 const MIB = 2 ** 20
 const AT_RATE: RunPlan = { ...RESULT.plan, load: { kind: 'open', ratePerSecond: 200, arrivals: 'poisson' } }
@@ -84,7 +85,7 @@ describe('what a plan can measure', () => {
 describe('the use of the disk', () => {
   const growth = { transactionsPerOperation: 0.5, transactionBytes: 1_000 }
   const valuesOf = (plan: RunPlan, settings: Record<string, string>): readonly (number | null)[] => {
-    const own = Object.entries(settings).map(([key, value]) => ({ key, value, origin: 'test' }))
+    const own = Object.entries(settings).map(([key, value]) => settingFrom(key, value))
     return diskCosts({ ...plan, engine: 'apache', settings: own }, growth, 25e6).map(({ value }) => value)
   }
 

@@ -7,6 +7,7 @@ import { clientMix } from '../../../../src/harness/measure/costs/client-mix.ts'
 import { ProductionLog } from '../../../../src/harness/measure/costs/production-log.ts'
 import { HostCycle } from '../../../../src/protocol/client/host-cycle.ts'
 import { RESULT } from '../../../report/bench/bench-example.ts'
+import { settingFrom } from '../../../plan/saved-plan.ts'
 
 function planWith(facts: Record<string, number>, settings: Record<string, string> = {}): RunPlan {
   const known = Object.fromEntries(Object.entries(facts).map(([name, value]) => [name, stated(value, 'test')]))
@@ -14,7 +15,7 @@ function planWith(facts: Record<string, number>, settings: Record<string, string
     ...RESULT.plan,
     engine: 'apache',
     production: { ...UNKNOWN_PRODUCTION, ...known },
-    settings: Object.entries(settings).map(([key, value]) => ({ key, value, origin: 'test' })),
+    settings: Object.entries(settings).map(([key, value]) => settingFrom(key, value)),
   }
 }
 

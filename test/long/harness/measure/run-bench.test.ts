@@ -10,6 +10,8 @@ import { runBench } from '../../../../src/harness/measure/run/run-bench.ts'
 import { faultsOf } from '../../../cli/schema/published-schema.ts'
 import { childrenRunning } from '../../../integration/processes.ts'
 import { has } from '../../../support/machine.ts'
+import { settingFrom } from '../../../plan/saved-plan.ts'
+import { upgradePlan } from '../../../../src/plan/model/upgrade-plan.ts'
 
 const GENERATOR = 'generator-main'
 const SERVER = 'server-main'
@@ -30,7 +32,7 @@ afterEach(() => {
 
 function planOf(changes: Partial<RunPlan>): RunPlan {
   const origin = 'test'
-  return {
+  return upgradePlan({
     engine: 'builtin',
     apache: null,
     remote: null,
@@ -40,10 +42,10 @@ function planOf(changes: Partial<RunPlan>): RunPlan {
     observers: 0,
     links: [],
     settings: [
-      { key: 'tickTime', value: '500', origin },
-      { key: 'initLimit', value: '10', origin },
-      { key: 'syncLimit', value: '4', origin },
-      { key: '4lw.commands.whitelist', value: '*', origin },
+      settingFrom('tickTime', '500', origin),
+      settingFrom('initLimit', '10', origin),
+      settingFrom('syncLimit', '4', origin),
+      settingFrom('4lw.commands.whitelist', '*', origin),
     ],
     isUnsafe: false,
     clients: { tls: 'none', auth: 'none' },
@@ -90,7 +92,7 @@ function planOf(changes: Partial<RunPlan>): RunPlan {
       'workload.shape': origin,
     },
     ...changes,
-  }
+  })
 }
 
 test('a run has results for every operation, its environment and its costs', async () => {

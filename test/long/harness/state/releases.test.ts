@@ -10,6 +10,7 @@ import { productionIn, productionPlan, workloadPlan } from '../../../harness/sta
 import { connectedClient } from '../../../integration/connected-client.ts'
 import { expectUserData, snapshotOf, writeUserData } from '../../../integration/harness/state/user-data.ts'
 import { homeOf, NEWEST_RELEASE, OLDEST_RELEASE, RELEASE_3_9, RELEASES } from '../../../releases/releases.ts'
+import { settingFrom } from '../../../plan/saved-plan.ts'
 
 const HEAP_BYTES = 128 * 2 ** 20
 const folder = mkdtempSync(join(tmpdir(), 'zktune-test-'))
@@ -51,7 +52,7 @@ test('test servers do not contact the members that a snapshot names', async () =
   try {
     await Promise.all(listeners.map((listener) => once(listener, 'listening')))
     const plan = productionPlan(await productionIn({ file, format: 'apache' }), apache(RELEASE_3_9))
-    const reconfig = { key: 'reconfigEnabled', value: 'true', origin: 'test' }
+    const reconfig = settingFrom('reconfigEnabled', 'true')
     await using ensemble = await startPlannedEnsemble({ ...plan, settings: [...plan.settings, reconfig] })
     await using client = await connectedClient(ensemble.hosts)
     expect(String((await client.getData('/zookeeper/config')).data)).not.toContain(members[0]?.[0])
@@ -66,7 +67,7 @@ test.each([
   [RELEASE_3_9, [{ key: 'watchManagerName', value: 'org.apache.zookeeper.server.watch.WatchManagerOptimized' }]],
 ])('persistent watches fail with their reason on %s with %j', async (version, settings) => {
   const plan = workloadPlan('persistentWatches=10', { ...apache(version), servers: '1' })
-  const own = settings.map((setting) => ({ ...setting, origin: 'test' }))
+  const own = settings.map(({ key, value }) => settingFrom(key, value))
   await using ensemble = await startPlannedEnsemble({ ...plan, settings: [...plan.settings, ...own] })
   await expect(openStandingSessions(plan, ensemble)).rejects.toMatchObject({
     code: 'NotSupported',
