@@ -1,4 +1,5 @@
 /** The files of Druid and HBase, files that another tool generates, and differences that zktune cannot interpret. */
+import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
@@ -84,6 +85,30 @@ describe("HBase's hbase-env.sh", () => {
     expect(read('hbase-env.sh')).toBe(
       'export HBASE_HEAPSIZE=1G\nexport HBASE_ZOOKEEPER_OPTS="$HBASE_ZOOKEEPER_OPTS -Xmx4352m"\n',
     )
+  })
+
+  test.each([
+    ['CRLF', '# HBase\r\nexport HBASE_OPTS="-Dname=a"\r\n'],
+    ['CRLF only in comments', '# HBase\r\n\r\n'],
+    ['CRLF and no last line end', '# HBase\r\nexport HBASE_HEAPSIZE=1G'],
+    ['a BOM', '\ufeff# HBase\nexport HBASE_HEAPSIZE=1G\n'],
+    ['a BOM and CRLF', '\ufeff# HBase\r\nexport HBASE_LOG_DIR=/var/log/hbase\r\n'],
+  ])('keeps %s, and gives bash the larger heap without a carriage return', async (_, before) => {
+    const folder = folderOf({ 'hbase-site.xml': siteOf(), 'hbase-env.sh': before })
+    const { read, output } = await advice(folder, ...LARGE_TREE, '--memory', '8GiB')
+    expect(read('hbase-env.sh').slice(0, before.length)).toBe(before)
+    expect(read('hbase-env.sh').endsWith('\r\n')).toBe(before.endsWith('\r\n'))
+    const script = '. ./hbase-env.sh; printf %s "$HBASE_HEAPSIZE|$HBASE_ZOOKEEPER_OPTS"'
+    expect(spawnSync('bash', ['-c', script], { cwd: output, encoding: 'utf8' }).stdout).toMatch(/^(1G)?\| -Xmx4352m$/)
+  })
+
+  test('changes a heap in its place in a file with a BOM and CRLF', async () => {
+    const fileWith = (heap: string): string => `\ufeff#\r\nexport HBASE_ZOOKEEPER_OPTS="-Xmx${heap} -Dname=a"\r\n`
+    const { read } = await advice(
+      folderOf({ 'hbase-site.xml': siteOf(), 'hbase-env.sh': fileWith('1g') }),
+      ...LARGE_TREE,
+    )
+    expect(read('hbase-env.sh')).toBe(fileWith('4352m'))
   })
 
   test('says if HBase starts no ZooKeeper', async () => {

@@ -21,10 +21,9 @@ export function nextOptionEdit(server: DeployedServer, change: OptionChange, fil
   if (!PLAIN_TEXT.test(text) || /[ *]/.test(text))
     return impossible('the start script would split or expand the option')
   if (jvm === null) return firstOption(server, text, files)
-  const [fault] = jvm.faults
-  // A shell can skip whole lines of such a file. The words of jvm.config are known all the same.
-  if (fault !== undefined && jvm.script !== DRUID)
-    return impossible(`${fault.file} must first be saved as UTF-8 without BOM, with LF line ends`)
+  // A shell can skip the whole of such a file. A byte order mark of UTF-8 and CR LF leave the other options readable.
+  const unread = jvm.faults.find(({ cause }) => cause === 'utf-16')
+  if (unread !== undefined && jvm.script !== DRUID) return impossible(`${unread.file} must first be saved as UTF-8`)
   const doubtful = jvm.unknown.find((option) => optionName(option.shown) === optionName(text))?.why ?? null
   if (doubtful !== null) return impossible(`its value is unknown, because ${doubtful}`)
   if (change.kind === 'heap') return heapEdit(server, jvm, change.mebibytes, files)
@@ -93,7 +92,7 @@ function addingEdit(
   if (script === DRUID) return lastLine(jvm.file, text, files)
   // HBase's scripts start the server in a child process, which sees only exported variables.
   if (script.sharesVariables === true)
-    return lastLine(jvm.file, `export ${assignment(script.optionVariable, text)}`, files)
+    return lastCommand(jvm.file, `export ${assignment(script.optionVariable, text)}`, files)
   const lists = variablesOf(script).filter((name) => /FLAGS$|_OPTS$/.test(name))
   const usual = script.optionVariable === 'JAVA_OPTS' || script === ZK_SERVER ? options.at(-1)?.variable : null
   const name = [preferred, usual].find((each) => lists.includes(each ?? '')) ?? script.optionVariable
@@ -102,17 +101,27 @@ function addingEdit(
   )
   if (server.environment !== undefined && inScript === undefined)
     return variableEdit(server, name, { word: text, old: null }, files)
-  return lastLine(inScript?.file ?? jvm.file, assignment(name, text), files)
+  return lastCommand(inScript?.file ?? jvm.file, assignment(name, text), files)
 }
 
 function firstOption({ file, made }: DeployedServer, text: string, files: EditedFiles): Edit {
   if (made !== undefined || !/\.cfg$/i.test(file))
     return impossible('the file with the options of the JVM is not known')
-  return lastLine(files.beside(file, 'java.env'), assignment(ZK_SERVER.optionVariable, text), files)
+  return lastCommand(files.beside(file, 'java.env'), assignment(ZK_SERVER.optionVariable, text), files)
 }
 
 function assignment(name: string, option: string): string {
   return `${name}="$${name} ${option}"`
+}
+
+/** A shell keeps a carriage return in the last word of a line, and Java refuses such an option. A comment takes it instead. */
+function lastCommand(file: string, command: string, files: EditedFiles): Edit {
+  const text = files.textOf(file) ?? ''
+  if (!text.includes('\r\n')) return lastLine(file, command, files)
+  const line = `${command} # Keep this comment while the file has CR LF line ends.`
+  // The last line of the user must not gain a carriage return either.
+  const end = text.endsWith('\n') ? `${line}\r\n` : `\n${line}`
+  return { kind: 'text', file, start: text.length, end: text.length, text: end }
 }
 
 function lastLine(file: string, line: string, files: EditedFiles): Edit {
