@@ -101,9 +101,10 @@ interface HbaseEnvironment {
 export function hbaseEnvironment(site: string, files: UserFiles, isStandalone: boolean): HbaseEnvironment | null {
   const found = shellFile(site, HBASE_JVM_FILE, files)
   if (found === null) return null
-  const script = hbaseScript(isStandalone ? 'HBASE_MASTER_OPTS' : 'HBASE_ZOOKEEPER_OPTS')
-  const shell = shellFor(script, (path) => shellFile(site, path, files))
+  const variable = isStandalone ? 'HBASE_MASTER_OPTS' : 'HBASE_ZOOKEEPER_OPTS'
+  const shell = shellFor(hbaseScript(variable), (path) => shellFile(site, path, files))
   shell.read(found)
+  const script = hbaseScript(variable, plainText(shell.values.get('HBASE_OPTS') ?? []) === '' ? 'empty' : 'set')
   const heap = shell.values.get('HBASE_HEAPSIZE') ?? []
   // HBase reads a size without a unit as MiB.
   if (/^\d+$/.test(plainText(heap)))

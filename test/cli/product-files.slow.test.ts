@@ -12,6 +12,8 @@ import { differingArms } from '../../src/tools/compare/arm.ts'
 import { sharedLogOf } from '../../src/tools/recommend/decision/lint/shared-log.ts'
 import { written, ZOO_CFG, type Texts } from '../files/folder.ts'
 import { zktune } from './zktune.ts'
+import { readPlan } from '../../src/library/plan/planner.ts'
+import { withChanges } from '../../src/files/changed-files.ts'
 
 const MIB = 2 ** 20
 const LARGE_TREE = ['--tree', '1000000x1KiB']
@@ -109,6 +111,27 @@ describe("HBase's hbase-env.sh", () => {
       ...LARGE_TREE,
     )
     expect(read('hbase-env.sh')).toBe(fileWith('4352m'))
+  })
+
+  // Source: bin/hbase since HBASE-24143.
+  test.each([
+    ['export JAVA_HOME=/usr/lib/jvm/java-17-openjdk', 'G1', null],
+    ['export JAVA_HOME=/usr/lib/jvm/java-8-openjdk', undefined, 'selects the CMS collector'],
+    ['export HBASE_HEAPSIZE=1G', 'G1', 'selects CMS if your servers run Java 10 or older'],
+    ['export HBASE_OPTS="$HBASE_OPTS -Dname=a"', 'Serial', null],
+  ])('with %s, one core gets the collector %s', (line, collector, gap) => {
+    const { apache, gaps } = readPlan({ config: hbase(line), engine: 'apache', set: ['cores=1'] })
+    expect(apache?.jvm?.['jvm.collector']).toBe(collector)
+    expect(gaps.filter(({ key }) => key === 'jvm.collector').map(({ what }) => what)).toEqual(
+      gap === null ? [] : [expect.stringContaining(gap)],
+    )
+  })
+
+  test("turns off HBase's own collector for another one, because Java refuses two", () => {
+    const parallel = [{ kind: 'option', text: '-XX:+UseParallelGC' }] as const
+    const { files } = withChanges(readDeployment(hbase('export JAVA_HOME=/usr/lib/jvm/java-17-openjdk')), parallel)
+    expect(files[0]?.after).toContain('-XX:-UseG1GC -XX:+UseParallelGC')
+    expect(withChanges(readDeployment(hbase('# HBase')), parallel).refused[0]?.why).toContain('release of Java')
   })
 
   test('says if HBase starts no ZooKeeper', async () => {

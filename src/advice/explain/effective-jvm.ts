@@ -4,6 +4,7 @@ import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { readJvmOptions } from '../../config/deployment/jvm-options.ts'
 import type { JvmOption, JvmOptions } from '../../config/deployment/jvm-options.ts'
 import type { EffectiveValue, ValueOrigin } from './effective.ts'
+import { collectorByJava } from '../../config/formats/start-script.ts'
 
 const HEAP: Knob = { key: 'jvm.heapMiB', group: 'jvm', type: 'int', unit: 'MiB' }
 const HEAP_SHARE: Knob = { key: HEAP.key, group: 'jvm', type: 'string' }
@@ -38,9 +39,14 @@ function heapOf({ heap, script, ineffective }: JvmOptions, isAssumed: boolean): 
   return valued({ kind: 'derived', rule })
 }
 
-function collectorOf({ collector, script }: JvmOptions): EffectiveValue {
+function collectorOf({ collector, script, java }: JvmOptions): EffectiveValue {
   if (collector.kind === 'unknown') return unknown(COLLECTOR, collector.why)
   const named = { key: COLLECTOR.key, knob: COLLECTOR }
+  const ofScript = collectorByJava(script, java)
+  if (collector.kind === 'default' && ofScript !== null) {
+    const value = java === null ? 'chosen by the release of Java' : ofScript
+    return { ...named, value, origin: { kind: 'derived', rule: `default of ${script.name}` } }
+  }
   if (collector.kind === 'default')
     return { ...named, value: 'chosen by the JVM', origin: { kind: 'derived', rule: 'default of Java' } }
   return { ...named, value: collector.name, origin: optionOrigin(collector.option, script) }

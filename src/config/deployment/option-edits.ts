@@ -2,7 +2,7 @@
 import { bytesOf } from '../../base/kernel/quantity.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { lineAfter } from '../formats/container.ts'
-import { DRUID, variablesOf, ZK_SERVER } from '../formats/start-script.ts'
+import { collectorByJava, DRUID, variablesOf, ZK_SERVER } from '../formats/start-script.ts'
 import { plainText } from '../formats/traced-text.ts'
 import type { DeployedServer } from './deployment.ts'
 import { COLLECTOR, isShared, optionName } from './jvm-options.ts'
@@ -33,6 +33,11 @@ export function nextOptionEdit(server: DeployedServer, change: OptionChange, fil
   // Java refuses to start with two collectors.
   if (collector !== undefined && (collector.isOfScript || isShared(collector, jvm.script)))
     return addingEdit(server, jvm, null, `${collector.shown.replace('+', '-')} ${text}`, files)
+  const ofScript = COLLECTOR.test(text) && collector === undefined ? collectorByJava(jvm.script, jvm.java) : null
+  if (ofScript !== null && jvm.java === null)
+    return impossible(`${jvm.script.name} selects a collector by the release of Java, which the files do not tell`)
+  if (ofScript !== null && text !== `-XX:+Use${ofScript}GC`)
+    return addingEdit(server, jvm, null, `-XX:-Use${ofScript}GC ${text}`, files)
   return replacingEdit(server, old, text, files) ?? addingEdit(server, jvm, old?.variable ?? null, text, files)
 }
 

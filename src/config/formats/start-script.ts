@@ -11,6 +11,8 @@ export interface StartScript {
   readonly heapVariable?: string
   /** The variable whose default selects a collector. */
   readonly collectorVariable?: string
+  /** The collectors that the script selects by the release of Java, the oldest first. They have no option in `options`. */
+  readonly collectorsByJava?: readonly { readonly sinceJava: number; readonly name: string }[]
   /** True if a blank in a variable need not end an option. */
   readonly keepsBlanks?: boolean
   /** True if other programs read all variables except `optionVariable` too. An edit must then leave those variables alone. */
@@ -67,18 +69,34 @@ export const DRUID: StartScript = {
 
 export const HBASE_JVM_FILE = 'hbase-env.sh'
 
+/** Since HBase 2.3 (HBASE-24143). Earlier releases ship an hbase-env.sh that selects CMS. */
+const HBASE_COLLECTORS = [
+  { sinceJava: 0, name: 'ConcMarkSweep' },
+  { sinceJava: 11, name: 'G1' },
+]
+
 /**
  * Source: bin/hbase of Apache HBase 2.
  *
  * @param optionVariable has the options of the process that runs ZooKeeper
+ * @param generalOptions `empty`: HBASE_OPTS is empty, so the script selects a collector
  */
-export function hbaseScript(optionVariable: 'HBASE_ZOOKEEPER_OPTS' | 'HBASE_MASTER_OPTS'): StartScript {
+export function hbaseScript(
+  optionVariable: 'HBASE_ZOOKEEPER_OPTS' | 'HBASE_MASTER_OPTS',
+  generalOptions: 'set' | 'empty' = 'set',
+): StartScript {
   return {
     name: "HBase's start script",
     options: `\${HBASE_HEAPSIZE:+-Xmx$HBASE_HEAPSIZE} $HBASE_OPTS $SERVER_GC_OPTS $${optionVariable}`,
     optionVariable,
     sharesVariables: true,
+    ...(generalOptions === 'empty' && { collectorsByJava: HBASE_COLLECTORS }),
   }
+}
+
+/** @param java null: unknown, which counts as the newest @returns the name as in `-XX:+Use…GC`; null if the script selects none this way */
+export function collectorByJava({ collectorsByJava = [] }: StartScript, java: number | null): string | null {
+  return collectorsByJava.findLast(({ sinceJava }) => sinceJava <= (java ?? Infinity))?.name ?? null
 }
 
 /** With the variables that Java itself reads. */

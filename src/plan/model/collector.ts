@@ -1,11 +1,13 @@
 /** The garbage collector of the user's servers, and their options for speed and memory. Every run on Apache ZooKeeper applies them. */
-import { withRemarkedGap } from '../gaps/plan-gaps.ts'
+import { withGaps, withRemarkedGap } from '../gaps/plan-gaps.ts'
 import { optionName, type JvmOptions } from '../../config/deployment/jvm-options.ts'
 import { ALL_COLLECTORS, COLLECTORS, HEAP_DEFAULT_MIB, jvmFlags, jvmOptionProblem } from './jvm-options.ts'
-import type { RunPlan } from './plan.ts'
+import type { PlanGap, RunPlan } from './plan.ts'
 import type { PlannedJvm } from './planned-jvm.ts'
 import { isMeasuredOption, isPreTouch } from '../steps/harmless-options.ts'
 import { initialHeapBytesOf } from '../../config/deployment/tuning-options.ts'
+import { collectorByJava } from '../../config/formats/start-script.ts'
+import { ON_RUNNING_SERVERS } from '../steps/cpu-limit.ts'
 
 interface UserJvm {
   /** The file with the limits of the user's servers; null: there is none. */
@@ -25,6 +27,8 @@ interface JvmMachine {
 interface FoundCollector {
   readonly name: string
   readonly from: string
+  /** The start script selects it by the release of Java. */
+  readonly isByJava?: true
 }
 
 /** Source: is_server_class_machine in HotSpot's os.cpp. */
@@ -72,9 +76,12 @@ export function withUserCollector(
   const derived = collectorOfRuntime(plan, user)
   const found = chosen ?? (derived.isCertain ? derived : null)
   const isDerived = chosen === null && (plan.cores ?? plan.runtime) !== undefined
-  const marked: RunPlan = isDerived ? { ...plan, runtime: { ...plan.runtime, hasDefaultCollector: true } } : plan
+  const marked = withGaps(
+    isDerived ? { ...plan, runtime: { ...plan.runtime, hasDefaultCollector: true } } : plan,
+    chosen === null ? [] : collectorGaps(chosen, plan, user),
+  )
   if (found === null && user.jvm === null) return marked
-  if (found !== null && !ALL_COLLECTORS.includes(found.name)) return plan
+  if (found !== null && !ALL_COLLECTORS.includes(found.name)) return marked
   const words = optionsOf(user, apache.heapBytes)
   const threads = words.find((word) => optionName(word) === THREADS)?.slice(THREADS.length + 1)
   const collector: PlannedJvm = found === null ? {} : { 'jvm.collector': found.name }
@@ -114,11 +121,28 @@ function acceptedPart(jvm: PlannedJvm, javaAccepts: (words: readonly string[]) =
   }
 }
 
-/** By an option, or as seen on the servers. */
-function chosenCollector({ production }: RunPlan, { jvm }: UserJvm): FoundCollector | null {
+/** By an option, as seen on the servers, or by the start script. */
+function chosenCollector({ production, runtime }: RunPlan, { jvm }: UserJvm): FoundCollector | null {
   if (jvm?.collector.kind === 'known') return { name: jvm.collector.name, from: jvm.collector.option.file }
   const seen = production?.collector
-  return seen === undefined ? null : { name: seen.value === 'ZGC' ? 'Z' : seen.value, from: seen.source }
+  if (seen !== undefined) return { name: seen.value === 'ZGC' ? 'Z' : seen.value, from: seen.source }
+  const name = jvm && collectorByJava(jvm.script, runtime?.java?.major ?? null)
+  return jvm && name !== null ? { name, from: jvm.script.name, isByJava: true } : null
+}
+
+/** For a collector that no option selects. `withUnappliedOptions` reports the options. */
+function collectorGaps({ name, from, isByJava }: FoundCollector, plan: RunPlan, { jvm }: UserJvm): readonly PlanGap[] {
+  if (jvm?.collector.kind === 'known') return []
+  const about = { kind: 'stand-in', key: 'jvm.collector', where: isByJava && jvm ? jvm.file : from } as const
+  if (!ALL_COLLECTORS.includes(name)) {
+    const value = name === 'ConcMarkSweep' ? 'CMS' : name
+    const source = isByJava ? `${from} selects` : 'your servers use'
+    const what = `${source} the ${value} collector, but the test servers use the default collector of their Java`
+    return [{ ...about, value, what, mend: ON_RUNNING_SERVERS }]
+  }
+  if (!isByJava || plan.runtime?.java !== undefined) return []
+  const what = `the test servers use the ${name} collector, but ${from} selects CMS if your servers run Java 10 or older`
+  return [{ ...about, value: null, what, mend: 'Set JAVA_HOME in this file to a path that shows the release of Java.' }]
 }
 
 /** The default collector of the user's servers. Unknown cores and memory count as large. */
