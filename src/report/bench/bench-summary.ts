@@ -23,6 +23,7 @@ import { marked, strong } from '../document/text.ts'
 import { terminalText } from '../document/terminal.ts'
 import type { Style } from '../document/style.ts'
 import { commonProfilesText } from '../../plan/profiles/profile-names.ts'
+import { unappliedText } from '../config/gap-text.ts'
 
 const LINES_MAX = 24
 const COLUMNS_MAX = 80
@@ -58,7 +59,7 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
         bars,
         group(plain, paragraph(emptyText)),
         costs,
-        group(warnings(causes.slice(0, count)), line(more)),
+        group(warnings(causes.slice(0, count)), line(more), paragraph(unappliedText(result.plan, causes.slice(count)))),
         end,
       ],
       style,

@@ -10,6 +10,7 @@ import { settingFrom } from '../../plan/saved-plan.ts'
 import { withOrigins } from '../../../src/plan/model/origin.ts'
 import { ignoredGap, withGaps } from '../../../src/plan/gaps/plan-gaps.ts'
 import type { RunPlan } from '../../../src/plan/model/plan.ts'
+import { protectionGap } from '../../../src/plan/gaps/protection-gap.ts'
 
 const STYLE: Style = { hasColour: false, hasUnicode: true, columns: 80 }
 const SAVED_IN = '/runs/2026-11-22T20-00-00-mixed-42'
@@ -125,7 +126,10 @@ describe('the summary of a bench', () => {
       partial: true,
       durability: 'unsynced',
       environment: { ...RESULT.environment, isLogApart: false },
-      plan: ignoring('flushDelay'),
+      plan: withGaps(ignoring('flushDelay'), [
+        { kind: 'stand-in', key: 'Java', value: '8', where: 'java.env', what: 'your servers run Java 8', mend: '' },
+        protectionGap({ kind: 'replaced-kerberos' }, 'zoo.cfg'),
+      ]),
     })
     const thresholds = judge([parseThreshold('errors==0'), parseThreshold('all.p99<1us')], result)
     const lines = summaryOf({ ...result, thresholds })
@@ -135,6 +139,7 @@ describe('the summary of a bench', () => {
     // A command stays on one line, to be pasted.
     expect(lines.filter((line) => line.length > 80 && !line.startsWith('Next: '))).toEqual([])
     expect(lines.some((line) => /^\d more warnings: see the details$/.test(line))).toBe(true)
+    expect(lines).toContain('Not applied: Java 8, Kerberos, flushDelay')
   })
 })
 
