@@ -10,9 +10,13 @@ import { CLUSTER_FOLDER, clusterAt, saveCopies } from '../plan/cluster-source.ts
 import { askAhead, connectStringOf } from '../plan/production-source.ts'
 import { readFacts } from './read-facts.ts'
 import type { RecommendRequest } from './recommend-request.ts'
+import { splitProfiles } from './profile-plan.ts'
 
-function needsClusterFiles({ flags, resumed }: RecommendRequest): boolean {
-  return (flags.from ?? []).some(isClusterAddress) && resumed === null && (flags.config ?? flags.profile) === undefined
+function needsClusterFiles({ method, flags, resumed }: RecommendRequest): boolean {
+  const profiles = method === 'quick' ? splitProfiles(flags).others : (flags.profile ?? [])
+  return (
+    (flags.from ?? []).some(isClusterAddress) && resumed === null && flags.config === undefined && profiles.length === 0
+  )
 }
 
 /** @throws ZktuneError UsageConflict */

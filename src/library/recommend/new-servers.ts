@@ -18,11 +18,13 @@ import { missingDemand, type Sizing } from '../../tools/sizing/sizing.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { gapsOf, gapText } from '../../plan/gaps/plan-gaps.ts'
 import { allProfileNames } from '../../plan/profiles/profile-names.ts'
+import { onCores } from './known-cores.ts'
+import type { RecommendFacts } from '../../tools/recommend/facts/recommend-facts.ts'
 
-/** @param plan of the profiles; null: the recommendation stays as it is */
+/** Without a plan of profiles, the recommendation stays as it is. */
 export function withNewServers(
   recommendation: Recommendation,
-  plan: RunPlan | null,
+  { profilePlan: plan = null, cores }: Pick<RecommendFacts, 'profilePlan' | 'cores'>,
   flags: RecommendFlags,
 ): Recommendation {
   const { sizing, zookeeperVersion } = recommendation
@@ -39,9 +41,10 @@ export function withNewServers(
     clients,
     splitsLog,
     heapMiB: heap.heapMiB,
+    ...(cores !== undefined && { cores }),
     warnings: [
       ...lost.map(gapText),
-      ...lintWarnings(ensemble),
+      ...lintWarnings(ensemble, cores ?? null),
       ...sizeWarnings(sizing),
       ...memoryWarnings(sizing, heap.heapMiB),
     ],
@@ -51,15 +54,20 @@ export function withNewServers(
   return { ...recommendation, newServers }
 }
 
-function lintWarnings(ensemble: NewEnsemble): readonly string[] {
+function lintWarnings(ensemble: NewEnsemble, cores: number | null): readonly string[] {
   const [zooCfg, javaEnv] = newServerFiles(ensemble)
   const server = {
     file: zooCfg.name,
     text: zooCfg.content,
     jvm: readJvmOptions(javaEnv.name, javaEnv.content.reveal()),
   }
-  return lint([{ ...server, knowledge: ALL_KNOWN }], exactRelease(ensemble.zookeeperVersion) ?? RELEASE_DEFAULT)
-    .filter((finding) => finding.severity !== 'info' && !isHardening(finding))
+  return lint(
+    [onCores({ ...server, knowledge: ALL_KNOWN }, cores)],
+    exactRelease(ensemble.zookeeperVersion) ?? RELEASE_DEFAULT,
+  )
+    .filter(
+      (finding) => (finding.severity !== 'info' || finding.rule === 'threads-above-cores') && !isHardening(finding),
+    )
     .map(({ message, effect }) => `${message}. ${effect}`)
 }
 

@@ -21,7 +21,8 @@ import { settingsOf } from '../../plan/steps/plan-settings.ts'
  */
 export function profilePlanOf(flags: RecommendFlags, release: Release, today: Provision): RunPlan | null {
   if (!asksForNewServers(flags)) return null
-  const { profile: names = [], servers } = flags
+  const { servers } = flags
+  const names = splitProfiles(flags).others
   const problems: Problem[] = []
   const library = new ProfileLibrary(readShippedProfiles())
   const profiles = names.flatMap((name) => gather(problems, () => namedProfile(name, library)) ?? [])
@@ -41,18 +42,29 @@ export function profilePlanOf(flags: RecommendFlags, release: Release, today: Pr
   return withoutLonePeerTls({ ...plan, named: { config: null, profiles: names, workload: null } })
 }
 
+/** The values of `--profile` that describe machines, and the others. A name that cannot be read is among the others. */
+export function splitProfiles({
+  profile: names = [],
+}: RecommendFlags): Record<'hardware' | 'others', readonly string[]> {
+  if (names.length === 0) return { hardware: [], others: [] }
+  const library = new ProfileLibrary(readShippedProfiles())
+  const hardware = names.filter((name) => gather([], () => namedProfile(name, library))?.concern === 'hardware')
+  return { hardware, others: names.filter((name) => !hardware.includes(name)) }
+}
+
+/** @returns undefined without a hardware profile @throws InvalidInput */
+export function hardwareOf(flags: RecommendFlags): RunPlan['hardware'] {
+  const names = splitProfiles(flags).hardware
+  if (names.length === 0) return undefined
+  const library = new ProfileLibrary(readShippedProfiles())
+  const profiles = names.map((name) => ({ flag: '--profile', profile: namedProfile(name, library) }) as const)
+  return planOf({ library, profiles, config: null, flags: {}, freshSeed: 0 }).hardware
+}
+
 /** Stated data or load asks whether the sizes are enough. With a number of servers and no heap, it describes new ones. */
-function asksForNewServers({
-  profile,
-  from,
-  servers,
-  heap,
-  tree,
-  watches,
-  idleSessions,
-  averageWrites,
-}: RecommendFlags): boolean {
-  if (profile !== undefined) return true
+function asksForNewServers(flags: RecommendFlags): boolean {
+  const { from, servers, heap, tree, watches, idleSessions, averageWrites } = flags
+  if (splitProfiles(flags).others.length > 0) return true
   const hasDemand = (tree ?? watches ?? idleSessions ?? averageWrites) !== undefined
   return from === undefined && (!hasDemand || (servers !== undefined && heap === undefined))
 }
@@ -78,12 +90,9 @@ function refusalsOf({ name, concern }: Profile, lineage: readonly Profile[], rel
     what,
     mend,
   })
-  if (concern === 'workload' || concern === 'hardware')
+  if (concern === 'workload')
     return [
-      refusal(
-        `a ${concern} profile is for a measurement, and --quick only calculates`,
-        'Remove it, or remove --quick.',
-      ),
+      refusal('a workload profile is for a measurement, and --quick only calculates', 'Remove it, or remove --quick.'),
     ]
   return lineage
     .flatMap(({ settings }) => settings)

@@ -4,7 +4,8 @@ import { STDIN } from '../../files/profile-files.ts'
 import { withoutDefaults, type Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { dashed, givenNames } from './recommendation-folder.ts'
-import { CORES } from '../../plan/steps/cpu-limit.ts'
+import { setsCores } from './known-cores.ts'
+import { splitProfiles } from './profile-plan.ts'
 
 /** In a settings file or a variable, these describe test servers and not production. */
 const ONLY_TYPED = ['heap', 'servers', 'sessions', 'engine', 'profile', 'set']
@@ -29,9 +30,8 @@ export function calculationFlags(given: RecommendFlags, caller: Caller): Recomme
   const typed = givenNames(withoutDefaults(given, caller.settings))
   const refuse = (where: string, what: string, mend: string): void =>
     void problems.push({ code: 'UsageConflict', where, what, mend })
-  // The cores describe the user's existing servers. Any other value of --set is for a measurement.
-  const hasServers = (given.config ?? given.from) !== undefined && !typed.includes('profile')
-  const setsOnlyCores = hasServers && given.set?.every((text) => text.startsWith(`${CORES}=`)) === true
+  // The cores describe the user's servers. Any other value of --set is for a measurement.
+  const setsOnlyCores = given.set?.every(setsCores) === true
   for (const name of typed.filter((each) => !OF_A_CALCULATION.includes(each) || (each === 'set' && !setsOnlyCores))) {
     const edit =
       'Write that setting into a copy of your zoo.cfg. zktune diff OLD NEW --output plan writes the steps for it.'
@@ -52,8 +52,9 @@ export function calculationFlags(given: RecommendFlags, caller: Caller): Recomme
     )
   if (typed.includes('sessions') && typed.includes('idleSessions'))
     refuse('--sessions', 'with --quick, it means the same as --idle-sessions', 'Give the number of all clients once.')
-  // A typed profile wins over the file that the settings name.
-  const onlyTyped = typed.includes('profile') ? [...ONLY_TYPED, 'config'] : ONLY_TYPED
+  // A typed profile wins over the file that the settings name, unless it only describes the machines.
+  const onlyTyped =
+    typed.includes('profile') && splitProfiles(given).others.length > 0 ? [...ONLY_TYPED, 'config'] : ONLY_TYPED
   const isKept = (name: string): boolean =>
     OF_A_CALCULATION.includes(name) && (typed.includes(name) || !onlyTyped.includes(name))
   const { sessions, ...kept }: RecommendFlags = Object.fromEntries(

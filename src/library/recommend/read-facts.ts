@@ -36,7 +36,7 @@ import { fixedServer } from './fixed-server.ts'
 import { lintEditsIn } from './lint-edits.ts'
 import { shortPath } from './next-commands.ts'
 import { withoutSecrets } from './pinned-settings.ts'
-import { profilePlanOf, withPlanned } from './profile-plan.ts'
+import { profilePlanOf, splitProfiles, withPlanned } from './profile-plan.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 import { lineOf } from './recommendation-folder.ts'
 import { withFirstLogDir } from './search-space-flags.ts'
@@ -45,7 +45,6 @@ import { securityTargets } from './security-targets.ts'
 import { statedSizes } from './stated-sizes.ts'
 import { readPlan } from '../plan/planner.ts'
 import { knownCores, slowFindingsIn } from './known-cores.ts'
-import { coresWithFraction } from '../../plan/model/server-cores.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
 export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
@@ -67,9 +66,9 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
   const targets = securityTargets(request, files && fixed, release)
   const profilePlan = method === 'quick' && files === null ? profilePlanOf(flags, release, today) : null
   const planned = method === 'trials' && files === null ? testPlan(flags, production) : profilePlan
-  // Only trials take a hardware profile.
-  const profiled = method === 'trials' && flags.profile !== undefined ? (planned ?? testPlan(flags, production)) : null
-  const cores = (profiled && coresWithFraction(profiled)) ?? knownCores(flags, first, production)
+  const cores = knownCores(flags, first, production)
+  for (const name of method === 'quick' ? splitProfiles(flags).hardware : [])
+    caller.progress.note(`--quick uses only the cores of profile ${name}. State the memory of a server with --memory.`)
   const provision = planned === null ? today : withPlanned(today, planned)
   const sizing = sizingOf(sized, provision, accepted, [], positionOnSize)
   const isReleaseKnown = (flags.zookeeperVersion ?? production?.release ?? first?.release) !== undefined

@@ -58,7 +58,7 @@ export async function recommend(
     throw error
   })
   const decided = withSafeRelease(concluded(decisionInputs, advice), request.flags.zookeeperVersion)
-  const recommendation = withExposedBugs(withNewServers(decided, facts.profilePlan ?? null, request.flags))
+  const recommendation = withExposedBugs(withNewServers(decided, facts, request.flags))
   checkConsent(recommendation, facts.accepted, caller)
   const next = nextCommands(recommendation, request, caller)
   const result = writeResult(recommendation, facts, folder, next)

@@ -9,7 +9,7 @@ import { readShippedProfiles } from '../../files/profile-files.ts'
 import { ProfileLibrary } from '../../plan/profiles/library.ts'
 import { goalOf, type SecurityTarget } from '../../tools/recommend/facts/security-target.ts'
 import { targetOf } from '../../tools/recommend/decision/target-proposal.ts'
-import { namedProfile } from './profile-plan.ts'
+import { namedProfile, splitProfiles } from './profile-plan.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 
 /** @throws InvalidInput for another profile with `--quick`, and for an accepted target that these servers cannot get */
@@ -22,7 +22,7 @@ export function securityTargets(
   const [first, ...others] = files.servers.map((server) => new ServerView(server, release))
   const library = new ProfileLibrary(readShippedProfiles())
   const problems: Problem[] = []
-  const targets = [...new Set(flags.profile)].flatMap((name) => {
+  const targets = [...new Set(splitProfiles(flags).others)].flatMap((name) => {
     // The plan of the trials reports these errors, together with its own.
     const lineage = gather(method === 'quick' ? problems : [], () => library.lineage(namedProfile(name, library)))
     const goal = lineage && goalOf(lineage, name)
@@ -31,7 +31,7 @@ export function securityTargets(
         code: 'UsageConflict',
         where: '--profile',
         what: `with --quick, ${name} describes new servers, and ${files.name} describes yours`,
-        mend: 'Specify only one of them. With your files, --profile only adds TLS or SASL, such as --profile tls-client.',
+        mend: 'Specify only one of them. With your files, --profile only describes the hardware, or adds TLS or SASL, such as --profile tls-client.',
       })
     return goal === null || first === undefined ? [] : targetOf(goal, [first, ...others], LOCAL_FILES)
   })

@@ -87,12 +87,13 @@ export function coresWithFraction({
 export function coresWithoutPlan(
   server: DeployedServer | null,
   production: Production | null,
-  limit: number | null | undefined,
+  { limit, hardware }: { readonly limit: number | null | undefined; readonly hardware: RunPlan['hardware'] },
 ): number | null {
   const cores = limit === undefined ? (server && cpuLimitOf(server))?.cores : limit
   const sources = {
     runtime: coreFactsOf(server),
     cpuLimit: cores ? { cores, origin: '' } : undefined,
+    hardware,
     production: production ?? undefined,
   }
   return coresWithFraction({ ...sources, cores: visibleCores(sources) })

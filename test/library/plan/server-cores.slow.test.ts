@@ -5,6 +5,7 @@ import { readRequest } from '../../../src/library/recommend/recommend-request.ts
 import { compose, written, ZOO_CFG } from '../../files/folder.ts'
 import { CALLER, expectPlansOfWrittenFiles, searchOn, started } from './planned-search.ts'
 import { returnName } from '../../../src/tools/recommend/candidates/candidate.ts'
+import { coresWithFraction } from '../../../src/plan/model/server-cores.ts'
 
 const POOLS = ['nio.numSelectorThreads', 'nio.numWorkerThreads', 'commitProcessor.numWorkerThreads']
 
@@ -82,6 +83,12 @@ describe('known cores', () => {
     },
   )
 
+  test.for(sources)('from %s are the same with --quick', async ([, flagsOf]) => {
+    const { plan } = await searchOn(64, flagsOf())
+    const { cores } = await readFacts(readRequest({ ...flagsOf(), quick: true }, CALLER), CALLER)
+    expect(cores).toBe(coresWithFraction(plan))
+  })
+
   test('of a profile do not count as measured on a large machine', async () => {
     const members = ['initLimit=10', 'syncLimit=5', ...[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`)]
     const config = written({ 'zoo.cfg': [...ZOO_CFG, ...members] })
@@ -95,7 +102,7 @@ describe('known cores', () => {
 
   test('come with a note if the test servers lack the pinning or the period of the quota', async () => {
     const { plan } = await searchOn(64, { config: unit('AllowedCPUs=0-1', 'CPUQuota=50%', 'CPUQuotaPeriodSec=10ms') })
-    expect(plan.gaps?.map(({ key, value }) => `${key}: ${value}`)).toEqual(
+    expect(plan.gaps.map(({ key, value }) => `${key}: ${value}`)).toEqual(
       expect.arrayContaining(['CPU pinning: 2 cores', 'CPU quota period: 10 ms']),
     )
   })
@@ -109,6 +116,7 @@ describe('known cores', () => {
     expect(await findingsWith({})).toEqual([])
     expect(await findingsWith({ set: ['cores=2'] })).toEqual(['threads-above-cores'])
     expect(await findingsWith({ set: ['cores=32'] })).toEqual([])
+    expect(await findingsWith({ profile: ['local-nvme'] })).toEqual(['threads-above-cores'])
     await expect(findingsWith({ set: ['cores=2', 'reads=90%'] })).rejects.toThrow('--quick only calculates')
   })
 })

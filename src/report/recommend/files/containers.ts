@@ -56,7 +56,7 @@ export function containerInput(
     zookeeperVersion: imageRelease(recommendation),
     heapMiB,
     memoryMiB: neededMemoryMiB(heapMiB, recommendation.sizing?.recommended),
-    cores: plan.hardware?.cores ?? null,
+    cores: plan.cores?.count ?? plan.hardware?.cores ?? null,
     isOfProfiles: changed === null,
     unknown: [...(server?.knowledge.keys.keys() ?? [])].filter((key) => !settings.has(key)),
     jvmOptions: [...jvmOptions, ...properties.map(({ key, value }) => `-D${key}=${value}`)],

@@ -9,6 +9,8 @@ export interface NewServers extends ServerPlan {
   /** All profiles; `profiles` has the last one of each concern. Absent in the results of earlier releases. */
   readonly profileNames?: readonly string[]
   readonly heapMiB: number
+  /** The cores of each server, from `--set cores`, a hardware profile or `--from`. Absent: unknown. */
+  readonly cores?: number
   /** The dangers that the profiles or the stated sizes bring, in sentences. */
   readonly warnings: readonly string[]
   /** Values that no input has given, in sentences. */
