@@ -1,4 +1,6 @@
 /** The headline, the tables, the JSON and the written files of a generated result must tell the same story. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { rounded } from '../../src/base/text/numbers.ts'
@@ -18,6 +20,11 @@ import { APACHE, racing, type Effects } from '../tools/recommend/race/raced.ts'
 import { CAPACITY, resultWith } from './bench/bench-example.ts'
 import { comparisonExample } from './compare/compare-example.ts'
 import { pageText } from './contradictions.ts'
+import { markdownText } from '../../src/report/document/markdown.ts'
+import { outlookTable } from '../../src/report/recommend/screen/outlook-table.ts'
+import { valueText } from '../../src/tools/recommend/trials/metric-effect.ts'
+import { slowInputs } from '../tools/recommend/known/slow-inputs.ts'
+import { folderWith } from '../tools/doctor/diagnosis-of.ts'
 
 const between = (min: number, max: number): fc.Arbitrary<number> =>
   fc.integer({ min: 0, max: 1_000 }).map((step) => min * (max / min) ** (step / 1_000))
@@ -98,6 +105,8 @@ describe('a comparison', () => {
 })
 
 describe('a recommendation', () => {
+  type Run = Awaited<ReturnType<typeof racing>>
+  const NO_OUTLOOK = { changes: [], sizes: [], figures: [] }
   const OWN = ['flushDelay=20', 'snapCount=1000']
   const SCENES = fc.record({
     budget: fc.constantFrom('4m', '7m', '30m'),
@@ -108,53 +117,109 @@ describe('a recommendation', () => {
     diesIn: fc.option(fc.integer({ min: 2, max: 30 }), { nil: undefined }),
   })
 
+  const effectsOf = ([pools = 1, delay = 1, snapshots = 1]: readonly number[]): Effects => ({
+    'commitProcessor.numWorkerThreads=0': [pools],
+    'flushDelay=20': [1 / delay, 1 / delay],
+    'snapCount=1000': [1 / snapshots],
+  })
+
+  /** Runs a scene, and checks the rules that hold with any input. */
+  async function agreed(run: Run, scene: Parameters<Run>[0], diesIn: number | undefined) {
+    const servers = { ...scene, disk: new ManualDisk() }
+    // The second run resumes the journal of the interrupted one.
+    if (diesIn !== undefined) await run({ ...servers, diesIn }).catch(() => null)
+    const { recommendation, json, screen, files, page } = await run(servers)
+    const headline = adviceHeadline(recommendation)
+    const lines = files.get('start.cfg')?.split('\n') ?? []
+
+    expect(screen.startsWith(headline)).toBe(true)
+    expect(screenText(restoredTrials(JSON.parse(JSON.stringify(json)) as typeof json, []))).toContain(headline)
+    for (const row of json.rows ?? []) {
+      const advice = adviceOn(row, recommendation)
+      const isJudged = advice === 'not recommended' && ['no-gain', 'loss'].includes(row.outcome)
+      if (advice === 'undecided' || (isJudged && proposalFor(row, recommendation) === undefined))
+        expect(row.valueSource).toBe('test-servers')
+      if (advice.startsWith('not measured')) expect(row.valueSource).toBe('not-measured')
+      if (advice !== 'included') continue
+      for (const { key, to } of row.candidate.changes)
+        expect(lines.filter((line) => line.startsWith(`${key}=`))).toEqual(to === null ? [] : [`${key}=${to}`])
+    }
+    return { recommendation, json, screen, page, headline, lines }
+  }
+
   test('has the same values and changes on its screen, in its JSON and in its files', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        SCENES,
-        async ({ budget, accept, factors: [pools = 1, delay = 1, snapshots = 1], diesIn, ...rest }) => {
-          const effects: Effects = {
-            'commitProcessor.numWorkerThreads=0': [pools],
-            'flushDelay=20': [1 / delay, 1 / delay],
-            'snapCount=1000': [1 / snapshots],
-          }
-          const run = await racing(OWN, { ...APACHE, budget, accept })
-          const servers = { ...rest, effects, disk: new ManualDisk() }
-          // The second run resumes the journal of the interrupted one.
-          if (diesIn !== undefined) await run({ ...servers, diesIn }).catch(() => null)
-          const { recommendation, json, screen, files } = await run(servers)
-          const headline = adviceHeadline(recommendation)
-          const lines = files.get('start.cfg')?.split('\n') ?? []
-
-          expect(screen.startsWith(headline)).toBe(true)
-          expect(screenText(restoredTrials(JSON.parse(JSON.stringify(json)) as typeof json, []))).toContain(headline)
-          for (const row of json.rows ?? []) {
-            const advice = adviceOn(row, recommendation)
-            const isJudged = advice === 'not recommended' && ['no-gain', 'loss'].includes(row.outcome)
-            if (advice === 'undecided' || (isJudged && proposalFor(row, recommendation) === undefined))
-              expect(row.valueSource).toBe('test-servers')
-            if (advice.startsWith('not measured')) expect(row.valueSource).toBe('not-measured')
-            if (advice !== 'included') continue
-            for (const { key, to } of row.candidate.changes)
-              expect(lines.filter((line) => line.startsWith(`${key}=`))).toEqual(to === null ? [] : [`${key}=${to}`])
-          }
-          const [, after, before] = /throughput (\S+) instead of (\S+) ops\/s on the test servers/.exec(headline) ?? []
-          const shown = json.outlook?.figures.find(({ metric }) => metric === 'all.opsPerSecond')
-          if (after !== undefined && /^(Turn on|Set|Change|Remove) /.test(headline)) {
-            expect([before, after]).toEqual([rounded(shown?.today ?? 0), rounded(shown?.promised ?? 0)])
-            expect(shown?.sources).toEqual({ today: 'test-servers', recommended: 'test-servers' })
-          }
-          // The simulation knows the true gain of the written file.
-          const speedOf = (all: readonly string[]): number =>
-            all.reduce((speed, line) => speed * (effects[line]?.[0] ?? 1), 1)
-          const promise = json.predictions?.find(
-            ({ metric, effect }) => metric === 'all.opsPerSecond' && effect === 'better',
-          )
-          if (promise !== undefined && rest.noise < 0.01)
-            expect(promise.promised / (promise.today ?? 0) / (speedOf(lines) / speedOf(OWN))).toBeCloseTo(1, 1)
-        },
-      ),
+      fc.asyncProperty(SCENES, async ({ budget, accept, factors, diesIn, ...rest }) => {
+        const effects = effectsOf(factors)
+        const run = await racing(OWN, { ...APACHE, budget, accept })
+        const { json, headline, lines } = await agreed(run, { ...rest, effects }, diesIn)
+        const [, after, before] = /throughput (\S+) instead of (\S+) ops\/s on the test servers/.exec(headline) ?? []
+        const shown = json.outlook?.figures.find(({ metric }) => metric === 'all.opsPerSecond')
+        if (after !== undefined && /^(Turn on|Set|Change|Remove) /.test(headline)) {
+          expect([before, after]).toEqual([rounded(shown?.today ?? 0), rounded(shown?.promised ?? 0)])
+          expect(shown?.sources).toEqual({ today: 'test-servers', recommended: 'test-servers' })
+        }
+        // The simulation knows the true gain of the written file.
+        const speedOf = (all: readonly string[]): number =>
+          all.reduce((speed, line) => speed * (effects[line]?.[0] ?? 1), 1)
+        const promise = json.predictions?.find(
+          ({ metric, effect }) => metric === 'all.opsPerSecond' && effect === 'better',
+        )
+        if (promise !== undefined && rest.noise < 0.01)
+          expect(promise.promised / (promise.today ?? 0) / (speedOf(lines) / speedOf(OWN))).toBeCloseTo(1, 1)
+      }),
       { numRuns: 12 },
     )
+  })
+
+  /** The test servers are far slower than any production of a scene, so that a value shows where it comes from. */
+  const TEST_SERVERS_US = 460_000
+  const PRODUCTIONS = fc.record({
+    kind: fc.constantFrom('record', 'readings'),
+    writeMs: fc.integer({ min: 11, max: 60 }),
+  })
+
+  /** @returns the value of `--from` for servers whose writes take about so long */
+  function productionWith(kind: 'record' | 'readings', writeMs: number): string {
+    if (kind === 'readings') return slowInputs({ logQueueMs: writeMs }).from
+    const record = JSON.parse(readFileSync('examples/production.json', 'utf8')) as { facts: Record<string, object> }
+    record.facts['writeLatencyMs'] = { ...record.facts['writeLatencyMs'], value: writeMs }
+    return join(folderWith({ 'production.json': JSON.stringify(record) }), 'production.json')
+  }
+
+  test('with --from shows the own values of production as those of your servers', async () => {
+    const seen = new Set<string>()
+    await fc.assert(
+      fc.asyncProperty(SCENES, PRODUCTIONS, async ({ budget, accept, factors, diesIn, ...rest }, { kind, writeMs }) => {
+        const run = await racing(OWN, { ...APACHE, budget, accept, from: [productionWith(kind, writeMs)] })
+        const scene = { ...rest, effects: effectsOf(factors), inServerUs: TEST_SERVERS_US }
+        const { json, screen, page, headline, recommendation } = await agreed(run, scene, diesIn)
+        // The readings add the times of the other stages.
+        const isOfProduction = (ms: number): boolean => ms >= writeMs && ms < writeMs + 3
+
+        const write = json.outlook?.figures.find(({ metric }) => metric === 'write.inServer')
+        if (write !== undefined) {
+          seen.add(kind)
+          const todayMs = (write.today ?? 0) / 1_000
+          expect([write.sources.today, isOfProduction(todayMs)], `${todayMs} ms`).toEqual(['production', true])
+          expect(write.sources.recommended).not.toBe('test-servers')
+          const today = valueText(write.metric, write.today ?? 0)
+          const table = markdownText(outlookTable(json.outlook ?? NO_OUTLOOK, 'all', recommendation, ['your servers']))
+          expect(table).toContain(`| write latency | ${today} |`)
+          expect(page).toContain(`| write latency | ${today} |`)
+          for (const [, shown] of screen.matchAll(/write latency (\S+ ms) /g)) expect(shown).toBe(today)
+          const [, before, label] = /write latency \S+(?: ms)? instead of (\S+ ms)([^.]*)/.exec(headline) ?? []
+          if (before !== undefined) expect([before, label]).toEqual([today, expect.stringContaining('your servers')])
+        }
+        for (const { state, sources, beforeMs, promisedMs, request } of json.remedies ?? []) {
+          seen.add('remedy')
+          if (state === 'no-gain') expect(sources.recommended).toBe('test-servers')
+          if (promisedMs !== null) expect(sources.recommended).toBe('calculated')
+          if (sources.today === 'production' && request === 'write') expect(isOfProduction(beforeMs)).toBe(true)
+        }
+      }),
+      { numRuns: 12 },
+    )
+    expect([...seen].sort()).toEqual(['readings', 'record', 'remedy'])
   })
 })

@@ -135,3 +135,17 @@ test('keeps a stated release, and warns of its loss of data', async () => {
   const { read } = await quick('--profile small-cluster --zookeeper-version 3.8')
   expect(read('docker/compose.yaml')).toMatch(/3\.8 can lose data[^]*image: zookeeper:3\.8\n/)
 })
+
+test('takes the cores of new servers from --set or a hardware profile, and judges thread counts by them', async () => {
+  const pools =
+    '[profile]\nname=pools\nconcern=storage\ndescription=many workers\n[settings]\nnio.numWorkerThreads=64\n'
+  const profile = join(folderWith({ 'pools.ini': pools }), 'pools.ini')
+  const answerWith = async (flags: string) => {
+    const { read, screen, stderr } = await quick(`--profile ${profile} ${flags}`)
+    const { cores } = (JSON.parse(read('result.json')) as { newServers: { cores?: number } }).newServers
+    return [cores, screen.includes('nio.numWorkerThreads'), stderr.includes('only the cores')]
+  }
+  expect(await answerWith('--set cores=2')).toEqual([2, true, false])
+  expect(await answerWith('--set cores=32')).toEqual([32, false, false])
+  expect(await answerWith('--profile cloud-ssd')).toEqual([4, true, true])
+})

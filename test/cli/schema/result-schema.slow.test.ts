@@ -17,6 +17,8 @@ const PUBLISHED_NAMES = {
   FinalMeasurements: 'Afterwards',
   IgnoredSetting: 'UnheededSetting',
   ExcludedKnob: 'LeftKnob',
+  PublishedChoice: 'PricedChoice',
+  PublishedTargetPrice: 'TargetPrice',
   RunPlan: 'Plan',
 }
 

@@ -19,6 +19,7 @@ import {
 } from '../../report/recommend/recommendation-example.ts'
 import { screenText } from './recommended.ts'
 import { readPlan } from '../../../src/library/plan/planner.ts'
+import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
 
 const EXAMPLE = recommendationWith({ kind: 'already-fine', gain: null })
 const TLS = ['tls-client', 'mtls-everything']
@@ -73,6 +74,14 @@ test('shows another size as an estimate without a latency, and marks an unconfir
   expect(screen).toContain('survives 2 failures about -20 % --profile tls-client encrypts clients -20 %? 1.50 ms')
   expect(screen).toContain('keeps unauthenticated clients out -20 % 1.50 ms The latency is at 200 ops/s.')
   expect(markdownText(priceChart({ ...EXAMPLE, choices }))).toContain('-20 % (-30 % to -10 %)')
+})
+
+test('publishes the source of each cost', async () => {
+  const { choices } = await priced({ kind: 'cpu-shares', cores: 0.2 }, [], Infinity, [
+    { arm: 'tls-client', errors: {} },
+  ])
+  const published = publishedTrials({ ...EXAMPLE, choices }).choices?.map(({ valueSource }) => valueSource)
+  expect(published).toEqual(['test-servers', 'not-measured', 'test-servers'])
 })
 
 test('gives the speed of new servers once', async () => {

@@ -1,7 +1,7 @@
 /** A recommendation in its published form. */
 import { assert } from '../../../base/kernel/assert.ts'
 import { endingOf } from '../../../tools/recommend/decision/ending.ts'
-import { sourceOfRow } from '../../../tools/recommend/decision/outlook/value-source.ts'
+import { sourceOfPrice, sourceOfRow } from '../../../tools/recommend/decision/outlook/value-source.ts'
 import {
   isWithdrawn,
   listedChanges,
@@ -97,7 +97,10 @@ export function publishedTrials(recommendation: MeasuredRecommendation): Recomme
   return {
     ...headOf(recommendation),
     ...results,
-
+    ...(results.choices && { choices: results.choices.map((each) => ({ ...each, valueSource: sourceOfPrice(each) })) }),
+    ...(results.targetPrices && {
+      targetPrices: results.targetPrices.map((each) => ({ ...each, valueSource: sourceOfPrice(each) })),
+    }),
     ...(sizing === null ? {} : { quick: sizing }),
     derived: proposals
       .filter(isDerived)

@@ -15,13 +15,14 @@ import type { AppliedFix } from '../../../tools/recommend/facts/fixed-start.ts'
 import type { NewServers } from '../../../tools/recommend/facts/new-servers.ts'
 import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
 import type { RunningEnsemble, Trouble } from '../../../tools/recommend/facts/recommend-facts.ts'
-import type { SecurityTarget } from '../../../tools/recommend/facts/security-target.ts'
+import type { SecurityTarget, TargetPrice } from '../../../tools/recommend/facts/security-target.ts'
 import type { RaceResult } from '../../../tools/recommend/race/race-result.ts'
 import type { RaceRow } from '../../../tools/recommend/race/row.ts'
 import type { Measured } from '../../../tools/recommend/trials/final-measurements.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import type { HeapAdvice } from '../files/java-env.ts'
 import type { ReleasedFields } from './released-shapes.ts'
+import type { PricedChoice } from '../../../tools/recommend/candidates/open-choice.ts'
 
 /** `zktune recommend --json` and result.json. */
 export type PublishedRecommendation = RecommendDocument | QuickRecommendation | RemoteAdvice
@@ -125,9 +126,17 @@ export interface RemoteAdvice extends WithRules, RunningEnsemble {
 
 /** After trials, which are in journal.ndjson. */
 export interface RecommendDocument
-  extends WithRules, ReleasedFields, Omit<TrialResults, 'race' | 'today' | 'savedFields'>, Pick<RaceResult, 'gcShare'> {
+  extends
+    WithRules,
+    ReleasedFields,
+    Omit<TrialResults, 'race' | 'today' | 'savedFields' | 'targetPrices' | 'choices'>,
+    Pick<RaceResult, 'gcShare'> {
   /** One for each candidate of the race. Absent before release 0.9.0. */
   readonly rows?: readonly PublishedRow[]
+  /** One for each security target that can change the files; absent: none. */
+  readonly targetPrices?: readonly PublishedTargetPrice[]
+  /** For new servers: the nearest profiles of each concern that the command leaves open. Absent: none. */
+  readonly choices?: readonly PublishedChoice[]
   /** The starting file; null without one. */
   readonly startFile: string | null
   /** The ending of the whole recommendation; absent in the results of earlier releases. */
@@ -154,5 +163,15 @@ export interface RecommendDocument
 
 interface PublishedRow extends RaceRow {
   /** Where the effects of the row come from. Absent in results of releases before 0.10.0. */
+  readonly valueSource?: ValueSource
+}
+
+interface PublishedChoice extends PricedChoice {
+  /** Where its values come from. Absent in results of earlier releases. */
+  readonly valueSource?: ValueSource
+}
+
+interface PublishedTargetPrice extends TargetPrice {
+  /** Where its values come from. Absent in results of earlier releases. */
   readonly valueSource?: ValueSource
 }

@@ -27,6 +27,7 @@ import { isInServer } from '../../../tools/recommend/trials/metric-effect.ts'
 import type { LoggedTrial } from '../../../tools/recommend/trials/trial-log.ts'
 import type { PublishedHead, PublishedRecommendation, RecommendDocument, RemoteAdvice } from './published-result.ts'
 import { adviceOfJoint, rowsOfReleased, startFiguresOf } from './released-rows.ts'
+import { sourcedRemedy } from '../../../tools/recommend/decision/outlook/ranked-remedies.ts'
 
 /** @param records the trials of its journal; empty if that is gone */
 export function restoredRecommendation(
@@ -148,7 +149,7 @@ function factsOf({
     releases,
     trouble,
     latency,
-    remedies,
+    remedies: remedies.map((remedy) => sourcedRemedy(remedy, latency)),
     lint,
     running: null,
     ...(sharedLog && { sharedLog }),

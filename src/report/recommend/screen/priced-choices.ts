@@ -7,6 +7,7 @@ import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import { ratioAxis } from '../../document/axis.ts'
 import { chart, group, paragraph, right, table, type Document } from '../../document/document.ts'
 import { code } from '../../document/text.ts'
+import { sourceOfPrice } from '../../../tools/recommend/decision/outlook/value-source.ts'
 
 export function pricedChoices(recommendation: MeasuredRecommendation): Document {
   const { choices = [], plan } = recommendation
@@ -21,11 +22,11 @@ export function pricedChoices(recommendation: MeasuredRecommendation): Document 
       start === null ? '' : rateText(start),
       latencyCell(timed?.writeLatency?.baseline),
     ],
-    ...choices.map(({ profile, gives, throughput, writeLatency }) => [
-      code(`--profile ${profile}`),
-      gives,
-      throughputCell(throughput),
-      latencyCell(writeLatency?.value),
+    ...choices.map((choice) => [
+      code(`--profile ${choice.profile}`),
+      choice.gives,
+      throughputCell(choice),
+      latencyCell(choice.writeLatency?.value),
     ]),
   ]
   const columns = timed === undefined || isDistorted ? 3 : 4
@@ -60,8 +61,9 @@ function latencyCell(us: number | null = null): string {
   return us === null ? '' : latencyText(us)
 }
 
-function throughputCell(figure: PricedChoice['throughput']): string {
-  if (figure === null || figure.ratio === null) return 'not measured'
+function throughputCell(choice: PricedChoice): string {
+  const figure = choice.throughput
+  if (sourceOfPrice(choice) === 'not-measured' || figure === null || figure.ratio === null) return 'not measured'
   return `${figure.basis?.kind === 'cpu-shares' ? 'about ' : ''}${changeText(figure.ratio)}${isInDoubt(figure) ? '?' : ''}`
 }
 

@@ -9,6 +9,7 @@ import { msText } from '../../config/latency/stage-text.ts'
 import { indented, list, titled, type Document } from '../../document/document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { editItem } from './edit-item.ts'
+import { trialSuffix, valueSuffix } from '../source-labels.ts'
 
 const STATES = {
   applied: 'among the changes below',
@@ -57,9 +58,9 @@ function unmeasuredText({ untested }: Remedy): string {
 }
 
 function stepText(remedy: Remedy, hasPrice: boolean, cause: LatencyCause | undefined): string {
-  const { name, step, state, price, savedMs, ratio } = remedy
+  const { name, step, state, price, savedMs, ratio, sources } = remedy
   if (state === 'no-gain')
-    return `${name}: the trials confirm no worthwhile gain${ratio === undefined ? '' : ` (latency ${changeText(ratio)})`}.`
+    return `${name}: the trials confirm no worthwhile gain${ratio === undefined ? '' : ` (latency ${changeText(ratio)}${valueSuffix(sources.recommended)})`}.`
   return [
     `${name} (${STATES[state]}): ${step}`,
     savingText(remedy),
@@ -80,21 +81,23 @@ export function savingText({
   savedMs,
   promisedMs,
   otherwise,
+  sources,
 }: Remedy): string {
   if (savedMs === null) return ''
   const tail = cause === 'gc-pauses' || cause === 'bursts' ? ' The slowest requests gain most.' : ''
   const other =
     otherwise === undefined
       ? ''
-      : ` ${otherwise.condition}, it takes about ${msText(beforeMs - otherwise.savedMs)} (calculated).`
-  if (promisedMs === null) return `This saves at most ${msText(savedMs)} of a ${request} (calculated).${other}${tail}`
+      : ` ${otherwise.condition}, it takes about ${msText(beforeMs - otherwise.savedMs)}${valueSuffix('calculated')}.`
+  if (promisedMs === null)
+    return `This saves at most ${msText(savedMs)} of a ${request}${valueSuffix(sources.recommended)}.${other}${tail}`
   const earlier = after.length === 0 ? '' : `, and after ${listed(after)}`
-  return `${condition}${earlier}, a ${request} takes ${insteadOf(msText(promisedMs), msText(beforeMs))} (estimated from the trials).${other}${tail}`
+  return `${condition}${earlier}, a ${request} takes ${insteadOf(msText(promisedMs), msText(beforeMs))}${trialSuffix(sources.recommended)}.${other}${tail}`
 }
 
 /** For a cause without a known remedy. */
 function causeText(cause: LatencyCause): string {
   const { fix, evidence } = causeWords(cause)
-  const saving = `This saves at most ${msText(cause.ms)} of a ${cause.request} (calculated).`
+  const saving = `This saves at most ${msText(cause.ms)} of a ${cause.request}${valueSuffix('calculated')}.`
   return [...(fix === null ? [evidence] : [fix, saving]), suspectsText(cause)].join(' ').trim()
 }

@@ -19,6 +19,8 @@ import {
 import { code, joined } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { lineOf } from './edit-item.ts'
+import { sourceOfPrice } from '../../../tools/recommend/decision/outlook/value-source.ts'
+import { valueSuffix } from '../source-labels.ts'
 
 const HANG = 2
 
@@ -73,8 +75,10 @@ function outline({ changes, clientTls, hasClientLogins, hasPeerTls, hasPeerLogin
   return indented(2, list(lines, HANG))
 }
 
-function priceTable({ name, figures, costs, ratePerSecond, notes, problem }: TargetPrice): Document {
-  if (problem !== null) return paragraph(`The cost of ${name} is not measured: ${problem}.`)
+function priceTable(price: TargetPrice): Document {
+  const { name, figures, costs, ratePerSecond, notes, problem } = price
+  const source = sourceOfPrice(price)
+  if (source === 'not-measured') return paragraph(`The cost of ${name} is not measured: ${problem}.`)
   const arms = costs.map(({ arm }) => ({ label: arm, name: arm }))
   const rows = [
     ...figures.map((figure) => [
@@ -89,7 +93,7 @@ function priceTable({ name, figures, costs, ratePerSecond, notes, problem }: Tar
   return group(
     table(['cost', ...right('today', 'secured', 'change', '95 % interval')], rows),
     paragraph(
-      `Medians of ${pairs}${ratePerSecond === null ? '' : `, latencies at ${rounded(ratePerSecond)} ops/s`}. All other trials ran with ${name}.`,
+      `Medians of ${pairs}${valueSuffix(source)}${ratePerSecond === null ? '' : `, latencies at ${rounded(ratePerSecond)} ops/s`}. All other trials ran with ${name}.`,
       costs.length > 0 ? ' A change without an interval can be noise.' : '',
       figures.some(({ mark }) => mark !== undefined) ? ' * includes delays from this machine.' : '',
     ),

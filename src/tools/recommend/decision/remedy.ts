@@ -1,6 +1,7 @@
 import type { PlannedRemedy } from '../candidates/candidate.ts'
+import type { ValueSources } from './outlook/value-source.ts'
 
-/** A way to faster requests. Its times are means within the servers of production. */
+/** A way to faster requests. Its times are means within the servers. */
 export interface Remedy extends Pick<PlannedRemedy, 'cause' | 'request' | 'step' | 'condition' | 'keys' | 'otherwise'> {
   readonly name: string
   /** A clause. */
@@ -9,6 +10,8 @@ export interface Remedy extends Pick<PlannedRemedy, 'cause' | 'request' | 'step'
   readonly state: 'applied' | 'offered' | 'by-hand' | 'no-gain'
   /** `calculated`: `savedMs` is an upper limit. */
   readonly basis: 'measured' | 'calculated'
+  /** `today` is the source of `beforeMs`, and `recommended` that of `savedMs`, `promisedMs` and `ratio`. @upgraded */
+  readonly sources: ValueSources
   /** The remedies that its figures assume. */
   readonly after: readonly string[]
   readonly beforeMs: number

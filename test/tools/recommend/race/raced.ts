@@ -52,6 +52,8 @@ interface Servers {
   readonly noise?: number
   readonly cause?: BottleneckCause
   readonly gcShare?: number
+  /** The time of a write within the servers, without any effect. Absent: the trials do not report it. */
+  readonly inServerUs?: number
   /** The costs of servers with these lines. A trial has those that it asks for. */
   readonly costsOf?: (lines: readonly string[]) => readonly CostResult[]
   readonly seed?: number
@@ -60,6 +62,8 @@ interface Servers {
   /** It holds the journal. Default: a new one. */
   readonly disk?: Disk
 }
+
+const inServer = (us: number) => ({ 'write.inServer': us, 'write.mean': us, 'stage.logWait': us })
 
 /** @param own further lines of the file @returns runs the recommendation */
 export async function racing(own: readonly string[], flags: RecommendFlags = {}) {
@@ -88,6 +92,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
     cause = 'all-cores',
     seed = 1,
     gcShare,
+    inServerUs,
     costsOf = () => [],
     diesIn,
     disk = new ManualDisk(),
@@ -120,6 +125,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
         'read.p50': seen(500 / other('read')),
         'watch.p50': seen(1_000 / other('notification')),
         'all.p99': tailUs,
+        ...(inServerUs !== undefined && inServer(seen(inServerUs / speed))),
       }
       const limit = task.constraints.find(({ figure }) => figure === 'p99')
       if (isAtObjective(trial) && limit !== undefined && tailUs > limit.limit)

@@ -124,8 +124,13 @@ describe('--quick', () => {
   test('ranks the remedies by the most that they can save, and applies none', async () => {
     expect(await quick(slowInputs({ roundTripMs: 30, syncMs: 8 }))).toMatchObject([
       { name: 'other-leader', state: 'by-hand', basis: 'calculated', savedMs: near(50), promisedMs: null },
-      { name: 'faster-disk', state: 'by-hand', savedMs: near(8) },
-      { name: 'joined-writes', savedMs: null },
+      {
+        name: 'faster-disk',
+        state: 'by-hand',
+        savedMs: near(8),
+        sources: { today: 'production', recommended: 'calculated' },
+      },
+      { name: 'joined-writes', savedMs: null, sources: { recommended: 'not-measured' } },
     ])
   })
 

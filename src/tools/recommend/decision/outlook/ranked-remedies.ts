@@ -5,18 +5,38 @@ import { meanMsOf } from '../../trials/latency-metrics.ts'
 import { ownRowOf, type DecidedProposal } from '../proposal.ts'
 import { makersOf, type Recommendation } from '../recommendation.ts'
 import type { Remedy } from '../remedy.ts'
-import { hasPromise, latenciesAfter } from './promised-latency.ts'
+import { hasOwnLatencies, hasPromise, latenciesAfter } from './promised-latency.ts'
+import type { ValueSources } from './value-source.ts'
 
 export function rankedRemedies(recommendation: Recommendation): readonly Remedy[] {
   return recommendation.proposals
     .flatMap((proposal) => {
       const remedy = calculatedRemedy(proposal, recommendation)
-      return remedy === null ? [] : withTrials(remedy, proposal, recommendation)
+      return remedy === null ? [] : sourcedRemedy(withTrials(remedy, proposal, recommendation), recommendation.latency)
     })
     .sort((one, other) => (other.savedMs ?? 0) - (one.savedMs ?? 0))
 }
 
-function calculatedRemedy(proposal: DecidedProposal, recommendation: Recommendation): Remedy | null {
+type UnsourcedRemedy = Omit<Remedy, 'sources'>
+
+/** The sources follow from the other fields, so the remedies of earlier releases get them too. */
+export function sourcedRemedy(remedy: UnsourcedRemedy, latency: Recommendation['latency']): Remedy {
+  return { ...remedy, sources: sourcesOf(remedy, latency) }
+}
+
+function sourcesOf(remedy: UnsourcedRemedy, latency: Recommendation['latency']): ValueSources {
+  const { request, after, savedMs, promisedMs, ratio } = remedy
+  if (promisedMs !== null) {
+    // Without the counters of production, the test servers give both times.
+    if (!hasOwnLatencies(latency)) return { today: 'test-servers', recommended: 'test-servers' }
+    return { today: after.length === 0 ? 'production' : 'calculated', recommended: 'calculated' }
+  }
+  const today = latency?.[request] ? 'production' : 'not-measured'
+  if (ratio !== undefined) return { today, recommended: 'test-servers' }
+  return { today, recommended: savedMs === null ? 'not-measured' : 'calculated' }
+}
+
+function calculatedRemedy(proposal: DecidedProposal, recommendation: Recommendation): UnsourcedRemedy | null {
   const { name, remedy } = proposal
   const decisions = makersOf(proposal, recommendation).map(({ decision }) => decision)
   // A rehearsal has shown that a withdrawn edit harms.
@@ -40,7 +60,11 @@ function calculatedRemedy(proposal: DecidedProposal, recommendation: Recommendat
   }
 }
 
-function withTrials(remedy: Remedy, proposal: DecidedProposal, recommendation: Recommendation): Remedy {
+function withTrials(
+  remedy: UnsourcedRemedy,
+  proposal: DecidedProposal,
+  recommendation: Recommendation,
+): UnsourcedRemedy {
   const trials = ownRowOf(proposal)
   if (trials === null) return remedy
   const {

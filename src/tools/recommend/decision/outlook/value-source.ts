@@ -1,4 +1,6 @@
 /** Where a reported value comes from. Tables and headlines choose their labels by this type. */
+import type { PricedChoice } from '../../candidates/open-choice.ts'
+import type { TargetPrice } from '../../facts/security-target.ts'
 import type { RaceRow } from '../../race/row.ts'
 
 /**
@@ -19,4 +21,9 @@ export interface ValueSources {
 export function sourceOfRow({ effects, outcome }: RaceRow): ValueSource {
   if (effects.length > 0) return 'test-servers'
   return outcome === 'calculated' ? 'calculated' : 'not-measured'
+}
+
+/** For the cost of a profile: a choice for new servers, or a security target. Only trials give such a cost. */
+export function sourceOfPrice({ problem }: PricedChoice | TargetPrice): ValueSource {
+  return problem === null ? 'test-servers' : 'not-measured'
 }
