@@ -36,6 +36,7 @@ import { terminalText } from '../../report/document/terminal.ts'
 import { DEFAULT_PROFILES } from '../../plan/profiles/profile.ts'
 import { startNotes } from '../../plan/gaps/plan-gaps.ts'
 import { planFor } from '../../library/plan/planner.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 const ZOOKEEPER_PORT = 2181
 const PORT_MAX = 65_535
@@ -50,7 +51,10 @@ export async function up(given: UpFlags, shell: Shell): Promise<ExitCode> {
   if (flags.engine === 'remote') refuseUnlessCan('remote', 'boot', '--engine remote', problems)
   throwProblems(problems)
   const source = await withProduction({ ...flags, hasOwnLoad: true }, shell, { command: 'up' })
-  const plan = planFor('up', { ...source, keepsPorts: true }, { problems, settings: shell.settings })
+  const plan = await interruptibly(
+    () => planFor('up', { ...source, keepsPorts: true }, { problems, settings: shell.settings }),
+    signal,
+  )
   checkReleaseFlag(flags.zookeeperVersion, plan.engine, shell.settings)
   refuseWorkload(plan)
   if (flags.printConfig === true) {

@@ -18,6 +18,7 @@ import type { Planner } from '../../tools/verify/rehearsal/script.ts'
 import type { ChangeSide } from '../../tools/verify/rehearsal/sides.ts'
 import type { Shell } from '../shell/shell.ts'
 import type { VerifyFlags } from '../../library/call/options.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 const WITHOUT_APACHE = {
   name: 'Apache ZooKeeper',
@@ -39,7 +40,7 @@ export async function runRehearsal(
   const flags = { ...given, engine, sessions, javaEnv: engine === 'apache' }
   checkFlags(flags, shell)
   const problems: Problem[] = []
-  const [before = null, after = null] = [
+  const sources = [
     flags,
     {
       ...flags,
@@ -47,13 +48,18 @@ export async function runRehearsal(
       ...(changeToHome === undefined ? {} : { zookeeperHome: changeToHome, wantedRelease: null }),
       ...(changeToVersion === undefined ? {} : { wantedRelease: upgradeTo(changeToVersion) }),
     },
-  ].map((own) => gather(problems, () => sideOf(planOf(own), own.config)))
+  ]
+  const readSides = () => sources.map((own) => gather(problems, () => sideOf(planOf(own), own.config)))
+  const [before = null, after = null] = await interruptibly(readSides, signal)
   throwProblems([...new Map(problems.map((problem) => [errorText(problem), problem])).values()])
   if (before === null || after === null) throw new TypeError('there are no errors, so both plans exist')
   const gaps = given.engine === undefined && !isApache ? [WITHOUT_APACHE] : []
   const downIds = await downIdsOf(before, after, given, shell)
   const planner: Planner = (old, next, options) => planChange(old, next, { ...options, downIds })
-  const { notRehearsed } = accountOf(plannedChange(before, after, planner), null, { gaps })
+  const { notRehearsed } = await interruptibly(
+    () => accountOf(plannedChange(before, after, planner), null, { gaps }),
+    signal,
+  )
   const untested = notRehearsed.map(({ name }) => name)
   const { ignored, accepted } = ignoredInRehearsal(flags.ignore, untested, shell)
   if (given.engine === undefined && isApache)

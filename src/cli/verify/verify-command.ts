@@ -40,6 +40,7 @@ import { terminalText } from '../../report/document/terminal.ts'
 import { DEFAULT_PROFILES } from '../../plan/profiles/profile.ts'
 import { startNotes } from '../../plan/gaps/plan-gaps.ts'
 import { planFor } from '../../library/plan/planner.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 const DURATION_MIN_MS = 5_000
 const SESSIONS = 10
@@ -77,7 +78,7 @@ export async function verify(given: VerifyFlags, shell: Shell): Promise<ExitCode
     if (record === null) throw new TypeError('a rehearsal without a time limit has a record')
     return finish(record.saved, record.audit, { saved: null, flags, ignored: record.ignored, rehearsal }, shell)
   }
-  const plan = planned(source, shell, problems)
+  const plan = await interruptibly(() => planned(source, shell, problems), shell.signal)
   const schedule = scheduled(plan, flags)
   if (flags.printConfig === true) {
     shell.print(

@@ -15,6 +15,7 @@ import { BENCH_FLAGS } from '../call/flags/measure-flags.ts'
 import type { Caller } from '../call/caller.ts'
 import { startNotes } from '../../plan/gaps/plan-gaps.ts'
 import { planFor } from '../plan/planner.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 interface PlannedBench {
   readonly plan: RunPlan
@@ -48,7 +49,10 @@ export async function planBench(given: BenchFlags, caller: Caller, problems: Pro
   if (flags.findRate !== undefined) gather(problems, () => parseRateObjective(flags.findRate ?? ''))
   for (const text of flags.fault ?? []) gather(problems, () => parseFault(text))
   const source = await withProduction(flags, caller, { command: 'bench' })
-  const plan = planFor('bench', source, { problems, settings: caller.settings, thresholds })
+  const plan = await interruptibly(
+    () => planFor('bench', source, { problems, settings: caller.settings, thresholds }),
+    caller.signal,
+  )
   plannedFaults(plan)
   checkReleaseFlag(flags.zookeeperVersion, plan.engine, caller.settings)
   const costs = [...costsForFlag(flags.costs, plan), ...usualCycleCosts(flags.costs, plan)]

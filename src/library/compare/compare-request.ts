@@ -52,6 +52,7 @@ import { lintedSideOf } from '../plan/linted-side.ts'
 import { withCheckLoad } from '../../tools/compare/check-load.ts'
 import { haveOtherJvms } from '../../tools/compare/resource-differences.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 const PAIRS_MAX = 1_000
 
@@ -78,8 +79,8 @@ export async function planComparison(
     swept || names.some(isRunningEnsemble)
       ? withEngineOf(names, flags)
       : await withProduction(flags, caller, { command: 'compare' })
-  const read = (own: ArmFlags, found: Problem[]): readonly Arm[] | Promise<readonly Arm[]> =>
-    swept ? readSweepArms(swept, own, caller) : readArms(names, own, found)
+  const read = (own: ArmFlags, found: Problem[]): Promise<readonly Arm[]> =>
+    swept ? readSweepArms(swept, own, caller) : interruptibly(() => readArms(names, own, found), caller.signal)
   const named = await read(source, problems)
   const arms = (problems.length === 0 ? await movedToApache(named, source, caller, read) : null) ?? named
   if (swept) checkSameLoad(arms, problems)
@@ -127,7 +128,7 @@ export async function movedToApache(
   caller: Caller,
   read: (flags: ArmFlags, problems: Problem[]) => readonly Arm[] | Promise<readonly Arm[]>,
 ): Promise<readonly Arm[] | null> {
-  const differing = differingArms(arms)
+  const differing = await interruptibly(() => differingArms(arms), caller.signal)
   if (
     flags.engine !== undefined ||
     flags.hosts !== undefined ||

@@ -27,6 +27,7 @@ import { CompareProgress, plannedMs } from './compare-progress.ts'
 import { CompareRecord } from './compare-record.ts'
 import { engineWarnings, planComparison, remarksOf, type PlannedComparison } from './compare-request.ts'
 import { withEqualConditions } from './equal-conditions.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 export type Compared = FinishedRun<CompareResult>
 
@@ -45,7 +46,7 @@ export async function compare(
   const planned = await planComparison(names, flags, caller, problems)
   const { request } = planned
   for (const text of [...remarksOf(request.arms), ...engineWarnings(request.arms)]) progress.note(text)
-  for (const text of calculatedNotes(request)) progress.note(text)
+  for (const text of await interruptibly(() => calculatedNotes(request), caller.signal)) progress.note(text)
   if (request.length.kind === 'pairs' && flags.pairs !== undefined) {
     for (const { text } of pairsNotes(request.length.pairs)) progress.note(text)
   }

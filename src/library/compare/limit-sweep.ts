@@ -76,10 +76,14 @@ export async function searchLimit(
   progress.note(`Searching the limit of ${range.key}, from ${range.valueOf(range.min)} upwards.`)
   if (max < range.max)
     progress.note(`The search ends at ${range.valueOf(max)}, because higher limits do not fit this machine.`)
+  // An interruption keeps the finished tries.
+  const unlessEnded = (error: unknown): Promise<null> =>
+    disturbances.hasEnded && tried.size > 0 ? Promise.resolve(null) : Promise.reject(error as Error)
   for (let next = search.next; next !== null && !signal.aborted; next = search.next) {
     const own = tried.get(next) ?? { amount: next, results: [] }
     const name = `${range.key}=${range.valueOf(next)}`
-    const request = await fittingRequest(requestAt, range.valueOf(next))
+    const request = await fittingRequest(requestAt, range.valueOf(next)).catch(unlessEnded)
+    if (request === null) break
     if ('of' in request) own.refusal = request
     else {
       const arms = request.arms.map((arm) => ({ ...arm, plan: hosts?.planned(arm.plan) ?? arm.plan }))
@@ -99,7 +103,7 @@ export async function searchLimit(
             progress.note(errorText(error))
           },
         },
-      ).catch((error: unknown) => (disturbances.hasEnded && tried.size > 0 ? null : Promise.reject(error as Error)))
+      ).catch(unlessEnded)
       if (result === null || result.partial) break
       // A calibration counts only if it has failed.
       const trials = result.trials.filter(({ block, kind }) => block > 0 || kind === 'failed')

@@ -17,6 +17,7 @@ import { withProduction } from '../plan/production-source.ts'
 import { armsOf, withEqualState, type ArmFlags, type ArmSource } from './arm-source.ts'
 import { BASE_PROFILES } from '../../plan/profiles/profile.ts'
 import { appliedCores, CORES, unappliedCpuLimit } from '../../plan/steps/cpu-limit.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 interface SweptConfiguration {
   readonly axes: readonly SweepAxis[]
@@ -72,7 +73,7 @@ export async function readSweepArms(
     const name = point.length === 0 ? (baseline ?? '') : point.map(assignmentText).join(' ')
     sources.push({ name, argument: baseline, flags: { ...own, ...(production && { production }) } })
   }
-  const arms = armsOf(sources, problems)
+  const arms = await interruptibly(() => armsOf(sources, problems), caller.signal)
   if (axes.some(({ key }) => key === CORES)) problems.push(...withoutAnyLimit(arms))
   const atSweep = (problem: Problem): Problem => {
     const key = axes.find((axis) => [`${SET} ${axis.key}`, `--${axis.key}`].includes(problem.where))?.key

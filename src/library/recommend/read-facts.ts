@@ -45,20 +45,39 @@ import { securityTargets } from './security-targets.ts'
 import { statedSizes } from './stated-sizes.ts'
 import { readPlan } from '../plan/planner.ts'
 import { knownCores, slowFindingsIn } from './known-cores.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
 export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
-  const { method, flags, resumed } = request
-  const files = flags.config === undefined ? null : withSavedPodFacts(readDeployment(flags.config))
+  const { method, flags } = request
+  const { config } = flags
+  const files =
+    config === undefined ? null : await interruptibly(() => withSavedPodFacts(readDeployment(config)), caller.signal)
   const stated = statedIn(request, files)
   const { production, read } = await observe(request, stated.voters ?? serverCountIn(files), caller)
+  const incidents = await incidentsIn(read, files, caller)
+  for (const name of method === 'quick' ? splitProfiles(flags).hardware : [])
+    caller.progress.note(`--quick uses only the cores of profile ${name}. State the memory of a server with --memory.`)
+  return await interruptibly(() => factsOf(request, { files, stated, production, read, incidents }), caller.signal)
+}
+
+interface ReadInputs extends ObservedProduction {
+  readonly files: Deployment | null
+  readonly stated: StatedSizes
+  readonly incidents: readonly Incident[]
+}
+
+function factsOf(
+  request: RecommendRequest,
+  { files, stated, production, read, incidents }: ReadInputs,
+): RecommendFacts {
+  const { method, flags, resumed } = request
   const inspected = method === 'remote' && read?.servers ? inspectedOf(read.servers) : null
   const deployment = files ?? inspected?.deployment ?? null
   const [first = null] = deployment?.servers ?? []
   const { release, version } = releaseOfFiles(request, production, first)
   const { server, mends } = first === null ? { server: null, mends: [] } : fixedServer(first, release, resumed)
   const fixed = server !== null && deployment?.servers.length === 1 ? { ...deployment, servers: [server] } : deployment
-  const incidents = await incidentsIn(read, files, caller)
   const accepted = acceptedNames(flags.accept)
   // A search of release 0.1.0 has stated values, but no record.
   const sized = production ?? withStatedValues(UNKNOWN_PRODUCTION, readStatedFlags(flags, []))
@@ -67,8 +86,6 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
   const profilePlan = method === 'quick' && files === null ? profilePlanOf(flags, release, today) : null
   const planned = method === 'trials' && files === null ? testPlan(flags, production) : profilePlan
   const cores = knownCores(flags, first, production)
-  for (const name of method === 'quick' ? splitProfiles(flags).hardware : [])
-    caller.progress.note(`--quick uses only the cores of profile ${name}. State the memory of a server with --memory.`)
   const provision = planned === null ? today : withPlanned(today, planned)
   const sizing = sizingOf(sized, provision, accepted, [], positionOnSize)
   const isReleaseKnown = (flags.zookeeperVersion ?? production?.release ?? first?.release) !== undefined

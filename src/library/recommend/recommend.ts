@@ -27,9 +27,12 @@ import { nextCommands } from './next-commands.ts'
 import { withAssignments } from './pinned-settings.ts'
 import { readFacts } from './read-facts.ts'
 import { claimOutput, readRequest, type RecommendRequest } from './recommend-request.ts'
-import { writeResult, type Recommended } from './recommendation-output.ts'
+import { describeResult, writeResult, type Recommended } from './recommendation-output.ts'
 import { onHosts, taskOf } from './search-task.ts'
 import { measureInTrials, type TrialInputs } from './trial-evidence.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { resumeCommand } from './recommendation-folder.ts'
 
 const NAMED_FILES_MAX = 4
 
@@ -49,8 +52,9 @@ export async function recommend(
   using folder = claimOutput(asked)
   const { request, facts } = await requestAndFacts({ ...asked, output: folder.name, folder: folder.path }, caller)
   const disturbances = new DisturbanceLog(caller.signal, (each) => caller.progress.note(repeatText(each, 'round')))
+  const proposals = await interruptibly(() => propose(facts), caller.signal)
   const { decisionInputs, advice } = await measureAdvice(
-    { request, facts, proposals: propose(facts), startMs, disturbances },
+    { request, facts, proposals, startMs, disturbances },
     caller,
   ).catch((error: unknown) => {
     if (disturbances.hasEnded && request.method === 'trials')
@@ -61,7 +65,15 @@ export async function recommend(
   const recommendation = withExposedBugs(withNewServers(decided, facts, request.flags))
   checkConsent(recommendation, facts.accepted, caller)
   const next = nextCommands(recommendation, request, caller)
-  const result = writeResult(recommendation, facts, folder, next)
+  const described = await interruptibly(() => describeResult(recommendation, facts, folder, next), caller.signal).catch(
+    (cause: unknown) => {
+      if (!caller.signal.aborted || request.method !== 'trials') throw cause
+      const what = 'interrupted after the last trial; the trials are saved'
+      const mend = `Continue with: ${resumeCommand(folder.path)}`
+      throw new ZktuneError('Interrupted', { where: 'zktune recommend', what, mend, cause })
+    },
+  )
+  const result = writeResult(described, folder)
   noteKeptFiles(folder, caller)
   return { ...result, request }
 }
@@ -136,10 +148,10 @@ export async function plannedMeasurement(
   const inputs = {
     request,
     facts,
-    proposals: propose(facts),
+    proposals: await interruptibly(() => propose(facts), caller.signal),
     settings: request.resumed === null ? caller.settings : [],
   }
-  const checked = taskOf(inputs)
+  const checked = await interruptibly(() => taskOf(inputs), caller.signal)
   await using hosts = await openHosts(checked.task.plan, caller)
   const { task } = onHosts(hosts, checked, inputs)
   return { plan: planWithinBudget(task), space: task.space, request }

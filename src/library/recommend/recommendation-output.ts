@@ -48,14 +48,13 @@ export interface Recommended {
   readonly unsaved: readonly Problem[]
 }
 
-export function writeResult(
+/** Makes all files and texts in memory, which takes seconds for a large deployment. */
+export function describeResult(
   decided: Recommendation,
   facts: Pick<RecommendFacts, 'deployment' | 'server' | 'findings' | 'slowFindings'>,
-  folder: OutputFolder,
+  folder: Pick<OutputFolder, 'name'>,
   next: NextCommands,
-): Recommended {
-  const unsaved: Problem[] = []
-  const mend = isMeasured(decided) ? undefined : 'Use --output for a folder that you can write to.'
+) {
   const changed = changedDeployment(decided, facts)
   const findings =
     changed === null
@@ -85,10 +84,6 @@ export function writeResult(
     changed && repairedDeployment(decided, facts),
   )
   const planFiles = rollout === null ? [] : planFolderFiles(rollout, `${PLAN_FOLDER}/`)
-  gather(unsaved, () => {
-    removeOutdated(folder, [...files, ...planFiles, ...resultFiles(recommendation)])
-    writeRecommendation(folder, [...files, ...planFiles], mend)
-  })
   const destination = { folder: folder.name, config: changed === null ? null : configIn(folder.name, changed) }
   const output = {
     files: [...files, ...planFiles.slice(-1), ...resultFiles(recommendation)],
@@ -106,6 +101,19 @@ export function writeResult(
     { name: PAGE_FILE, text: markdownText(page) },
     { name: REPORT_FILE, text: htmlText(page, pageAssets()) },
   ]
+  return { recommendation, files: [...files, ...planFiles], pages, json, document }
+}
+
+export function writeResult(
+  { recommendation, files, pages, json, document }: ReturnType<typeof describeResult>,
+  folder: OutputFolder,
+): Recommended {
+  const unsaved: Problem[] = []
+  const mend = isMeasured(recommendation) ? undefined : 'Use --output for a folder that you can write to.'
+  gather(unsaved, () => {
+    removeOutdated(folder, [...files, ...resultFiles(recommendation)])
+    writeRecommendation(folder, files, mend)
+  })
   if (unsaved.length === 0) gather(unsaved, () => writeRecommendation(folder, pages, mend))
   if (unsaved.length === 0 && isMeasured(recommendation)) gather(unsaved, () => folder.saveRecord())
   return {

@@ -44,6 +44,7 @@ import { probeHostDisks, probeLogDisks } from './recommending-host.ts'
 import { renewJournal } from './saved-search.ts'
 import { decisionsOf, onHosts, taskOf, withCandidates, type SearchSources } from './search-task.ts'
 import { openingNote, TuningProgress } from './tuning-progress.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 /** Written by zktune 0.1.0. */
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
@@ -61,7 +62,7 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
   const { request, facts, startMs, onRows, disturbances } = inputs
   const { flags, folder, resumed } = request
   const { production, trouble } = facts
-  const checked = taskOf(inputs)
+  const checked = await interruptibly(() => taskOf(inputs), caller.signal)
   await using hosts = await openHosts(checked.task.plan, caller)
   const prepared = onHosts(hosts, checked, inputs)
   const { task, hashes, dropped } = prepared
@@ -92,7 +93,10 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
   }
   for (const disk of host.disks) caller.progress.note(`Log device: ${diskText(disk)}.`)
   const space = boundedByDisk(task.space, host.disks, task.plan.hardware?.disk?.syncMs)
-  const known = withCandidates({ ...task, host, space, ...planOfToday(inputs, hosts) }, request)
+  const known = await interruptibly(
+    () => withCandidates({ ...task, host, space, ...planOfToday(inputs, hosts) }, request),
+    caller.signal,
+  )
   const choices = openChoices(known, flags, (profiles, isOnBuiltin) =>
     planWith(profiles, isOnBuiltin === true ? onBuiltin(inputs) : inputs, hosts),
   )
@@ -188,6 +192,7 @@ async function search(
       disturbances,
       machineFindings,
       signal,
+      calculate: (calculation) => interruptibly(calculation, signal),
       keep: session.flags.keep === true,
       ...(hosts === null ? {} : { hosts }),
       onStage: (stage) => shown.onStage(stage),

@@ -137,7 +137,7 @@ function collectorGaps({ name, from, isByJava }: FoundCollector, plan: RunPlan, 
   if (!ALL_COLLECTORS.includes(name)) {
     const value = name === 'ConcMarkSweep' ? 'CMS' : name
     const source = isByJava ? `${from} selects` : 'your servers use'
-    const what = `${source} the ${value} collector, but the test servers use the default collector of their Java`
+    const what = `${source} the ${value} collector, but the test servers cannot use it`
     return [{ ...about, value, what, mend: ON_RUNNING_SERVERS }]
   }
   if (!isByJava || plan.runtime?.java !== undefined) return []

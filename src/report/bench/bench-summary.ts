@@ -47,10 +47,14 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   // Every point of a sweep stays, however long the summary gets.
   const steps = scalingChart(result)
   const textWith = (bars: Document, count: number, emptyText = ''): string => {
+    const unapplied = unappliedText(result.plan, causes.slice(count))
     const more =
       count === causes.length
         ? ''
-        : marked('alert', `${counted(causes.length - count, 'more warning')}: see the details`)
+        : marked(
+            'alert',
+            `${counted(causes.length - count, 'more warning')}: see the details${unapplied && `. ${unapplied}`}`,
+          )
     return terminalText(
       [
         title,
@@ -59,7 +63,7 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
         bars,
         group(plain, paragraph(emptyText)),
         costs,
-        group(warnings(causes.slice(0, count)), line(more), paragraph(unappliedText(result.plan, causes.slice(count)))),
+        group(warnings(causes.slice(0, count)), paragraph(more)),
         end,
       ],
       style,

@@ -21,6 +21,7 @@ function check(workload: Partial<Workload>, valueBytes = 100, more: Partial<RunP
     generators: 1,
     apache: null,
     settings: [],
+    gaps: [],
     load: { kind: 'closed' },
     warmupMs: 0,
     durationMs: 600_000,

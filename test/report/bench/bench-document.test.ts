@@ -4,6 +4,7 @@ import type { BenchResult } from '../../../src/harness/measure/result/bench-resu
 import { benchText } from '../../../src/report/bench/bench-document.ts'
 import type { Style } from '../../../src/report/document/style.ts'
 import { CAPACITY, LATENCY, OPEN, OPERATION, RESULT, resultWith } from './bench-example.ts'
+import { ignoredGap } from '../../../src/plan/gaps/plan-gaps.ts'
 
 const PLAIN: Style = { hasColour: false, hasUnicode: true, columns: 80 }
 
@@ -26,11 +27,11 @@ const WITH_TROUBLE: BenchResult = resultWith(
     durability: 'unsynced',
     plan: {
       ...RESULT.plan,
-      notHonoured: [
-        {
-          key: 'flushDelay',
-          reason: 'writes that arrive during a sync share the next one, so a delay is not needed',
-        },
+      gaps: [
+        ignoredGap(
+          { key: 'flushDelay', value: null, where: 'the configuration' },
+          'writes that arrive during a sync share the next one, so a delay is not needed',
+        ),
       ],
     },
   },

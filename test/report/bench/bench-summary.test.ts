@@ -138,8 +138,7 @@ describe('the summary of a bench', () => {
     expect(lines.length).toBeLessThanOrEqual(24)
     // A command stays on one line, to be pasted.
     expect(lines.filter((line) => line.length > 80 && !line.startsWith('Next: '))).toEqual([])
-    expect(lines.some((line) => /^\d more warnings: see the details$/.test(line))).toBe(true)
-    expect(lines).toContain('Not applied: Java 8, Kerberos, flushDelay')
+    expect(lines.join('\n')).toMatch(/^\d more warnings: see the details\. Not applied: Java 8, Kerberos, flushDelay$/m)
   })
 })
 

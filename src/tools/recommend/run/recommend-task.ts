@@ -24,6 +24,7 @@ import type { HeldMembers } from '../space/held-knobs.ts'
 import type { SearchSpace } from '../space/search-space.ts'
 import type { Measurements } from '../trials/final-measurements.ts'
 import type { LoggedTrial, RunTrial, TrialRequest } from '../trials/trial-log.ts'
+import type { Calculate } from '../search/search-model.ts'
 
 export interface RecommendTask {
   readonly facts: RecommendFacts
@@ -113,6 +114,8 @@ export interface RecommendOptions {
   /** The first entry of the journal, with everything needed to rebuild the task. */
   readonly session: object
   readonly signal: AbortSignal
+  /** Absent: the signal cannot end a calculation of the wide search. */
+  readonly calculate?: Calculate
   /** The start of the command, by `performance.now()`. A budget of time counts from there. */
   readonly startMs?: number
   /** Absent: a disturbance ends the search. */

@@ -12,7 +12,7 @@ import { RaceTests, type RaceTest, type TestConditions } from '../race/race-test
 import { Race, TRIALS_EACH } from '../race/race.ts'
 import { rowWithoutPairs, type RaceRow } from '../race/row.ts'
 import { explore, type WideSearch } from '../search/exploration.ts'
-import { SearchModel } from '../search/search-model.ts'
+import { SearchModel, type Calculate } from '../search/search-model.ts'
 import { proposalsOfSearch, SEARCH_OFFER, searchCandidate } from '../search/wide-search.ts'
 import type { Configuration, ConfigurationSpace } from '../space/configuration-space.ts'
 import { FAILOVER_VOTERS_MIN } from '../trials/ensemble-trials.ts'
@@ -40,6 +40,8 @@ interface RaceRun
   readonly known?: { readonly first: FirstTrial | null }
   /** Judges some of the entrants first. @returns the others */
   readonly before?: (race: Race, entrants: readonly Candidate[]) => Promise<readonly Candidate[]>
+  /** Absent: nothing interrupts a calculation. */
+  readonly calculate?: Calculate | undefined
   readonly onStage?: ((stage: TuningStage) => void) | undefined
   readonly onRows?: ((rows: readonly RaceRow[]) => void) | undefined
 }
@@ -128,7 +130,7 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
     ),
     startFailure,
     ...(first?.gcShare !== undefined && { gcShare: first.gcShare }),
-    importance: isWide ? model.importance : null,
+    importance: isWide ? await model.calculated(() => model.importance) : null,
     trials: log.valid,
     trialCount: log.count,
     spentTrials: budget.spent,
@@ -162,7 +164,8 @@ async function judgeProposals(
   reserved: number,
 ): Promise<void> {
   const raced = new Set<string>()
-  for (const [index, { configuration, groups }] of proposalsOfSearch(search, objective, race.isFailing).entries()) {
+  const proposals = await search.model.calculated(() => proposalsOfSearch(search, objective, race.isFailing))
+  for (const [index, { configuration, groups }] of proposals.entries()) {
     if (index > 0 && search.budget.left < TRIALS_EACH + reserved) return
     const name = index === 0 ? SEARCH_OFFER : `${SEARCH_OFFER}-${index + 1}`
     const [first, ...others] = groups.flatMap((keys) => {

@@ -132,6 +132,7 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
     log,
     hasSlo,
     isShort,
+    calculate: options.calculate,
     seed: task.seed,
     plan: task.transfer === undefined && !isForProduction ? null : starting.plan,
     costs: shownCosts(start),

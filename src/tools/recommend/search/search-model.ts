@@ -6,6 +6,9 @@ import { BayesianSearch, type Observation } from './bayesian-search.ts'
 import type { Prediction } from './gaussian-process.ts'
 import { gapBetween } from './kernel.ts'
 
+/** Runs a calculation that can take seconds, and lets an interruption end it. */
+export type Calculate = <Result>(calculation: () => Result) => Promise<Result>
+
 interface ModelInput {
   readonly space: ConfigurationSpace
   readonly objective: Objective
@@ -14,6 +17,7 @@ interface ModelInput {
   /** The fixed cost of a trial in time, and as the budget counts it. */
   readonly fixedCost: number
   readonly countedFixedCost: number
+  readonly calculate?: Calculate | undefined
 }
 
 /** With a higher fixed cost, short trials save little time. */
@@ -49,10 +53,16 @@ export class SearchModel {
   async search(trials: number, hasTime: () => boolean): Promise<void> {
     this.#search = this.#searchOf(trials)
     while (hasTime()) {
-      const proposal = this.#search.propose(this.#history)
+      const proposal = await this.calculated(() => this.#search.propose(this.#history))
       if (proposal === null) return
       await this.observe('search', this.#input.space.configurationOf(proposal.point), proposal.fraction)
     }
+  }
+
+  /** The time of a question to the model grows with the cube of the number of trials, so callers ask their questions through this. */
+  async calculated<Result>(questions: () => Result): Promise<Result> {
+    const { calculate } = this.#input
+    return calculate === undefined ? questions() : await calculate(questions)
   }
 
   /** The configuration of the best single trial; the start when all have failed. */

@@ -82,6 +82,7 @@ export function keptJvmOptions(
   )
   if (
     collector.kind === 'unknown' ||
+    plan.gaps.some(({ kind, key }) => kind === 'stand-in' && key === 'jvm.collector' && collector.kind === 'default') ||
     (collector.kind === 'known' && collector.name !== plan.apache?.jvm?.['jvm.collector'])
   )
     for (const key of ['jvm.collector', 'jvm.gcThreads'] as const)
