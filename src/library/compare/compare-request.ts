@@ -143,7 +143,7 @@ export async function movedToApache(
     throwProblems(problems)
     for (const { plan } of moved) await requireEngine(plan)
   } catch (error) {
-    if (error instanceof ZktuneError) return null
+    if (error instanceof ZktuneError && !caller.signal.aborted) return null
     throw error
   }
   if (!differing.some(isBlind) && !haveOtherJvms(moved)) return null

@@ -166,7 +166,7 @@ async function fittingRequest(requestAt: LimitTask['requestAt'], value: string):
   try {
     request = await requestAt(value)
   } catch (error) {
-    if (!(error instanceof ZktuneError)) throw error
+    if (!(error instanceof ZktuneError) || error.code === 'Interrupted') throw error
     return { of: 'unclear', what: error.what }
   }
   const plan = request.arms[0]?.plan as RunPlan
