@@ -26,6 +26,7 @@ export function javasAccepting(option: string): readonly number[] | null {
 
 /** @param name a tag such as `3.9-jre-17`, or a path such as `/usr/lib/jvm/java-1.8.0` @returns one of `TESTED_JAVAS`, or null */
 export function javaNamedIn(name: string): number | null {
-  const [, major] = /(?:jre|jdk|java|temurin|corretto|zulu)[-_]?(?:1\.)?(\d+)/i.exec(name) ?? []
-  return TESTED_JAVAS.find((each) => each === Number(major)) ?? null
+  // Ambari installs Java in /usr/jdk64/jdk1.8.0_112, so the first number need not be a release.
+  const named = [...name.matchAll(/(?:jre|jdk|java|temurin|corretto|zulu)[-_]?(?:1\.)?(\d+)/gi)]
+  return named.map(([, major]) => Number(major)).find((major) => TESTED_JAVAS.some((each) => each === major)) ?? null
 }

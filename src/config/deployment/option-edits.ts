@@ -49,6 +49,10 @@ function lastOption({ options }: JvmOptions, name: string): JvmOption | undefine
 function heapEdit(server: DeployedServer, jvm: JvmOptions, mebibytes: number, files: EditedFiles): Edit | null {
   const { heap, script } = jvm
   if (heap.kind === 'known' && heap.bytes === mebibytes * MIB) return null
+  // A carriage return makes the heap unknown, but the size before it counts as soon as the line ends are repaired.
+  const [, meant = ''] = /^-Xmx(\w+)\r/.exec(lastOption(jvm, '-Xmx')?.text.reveal() ?? '') ?? []
+  if ((bytesOf(meant, 'java') ?? 0) > mebibytes * MIB)
+    return impossible(`the file has the larger heap ${meant} already`)
   const initial = lastOption(jvm, '-Xms')
   const initialBytes = bytesOf(initial?.shown.slice('-Xms'.length) ?? '', 'java') ?? 0
   const follows = initialBytes > mebibytes * MIB || (heap.kind === 'known' && initialBytes === heap.bytes)

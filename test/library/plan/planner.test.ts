@@ -56,6 +56,7 @@ describe('the release of Java', () => {
 
   test.for([
     ['17.0.9', '/opt/jdk1.8.0_392', '-Xmx1g', 'Parallel'],
+    ['17.0.9', '/usr/jdk64/jdk1.8.0_112', '-Xmx1g', 'Parallel'],
     ['17.0.9', '/opt/jdk1.8.0_392', '-XX:+UseG1GC', 'G1'],
     ['1.8.0_392', '/usr/lib/jvm/java-17', '-Xmx1g', 'G1'],
   ] as const)('on Java %s, the servers of %s with %s get the collector %s', ([installed, home, flags, collector]) => {

@@ -72,7 +72,8 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
   const config = join(folder, 'zoo.cfg')
   writeFileSync(config, `${FILE}${own.join('\n')}\n`)
   const { signal } = new AbortController()
-  const caller = { signal, environment: {}, version: 'test', progress: { note: () => undefined } } as unknown as Caller
+  const progress = { note: () => undefined, show: () => undefined, end: () => undefined }
+  const caller = { signal, environment: {}, version: 'test', settings: [], progress } as unknown as Caller
   const request = readRequest({ config, ...flags }, caller)
   const facts = await readFacts(request, caller)
   const host = {
