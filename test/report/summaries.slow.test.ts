@@ -199,27 +199,31 @@ describe('a recommendation', () => {
 
         const write = json.outlook?.figures.find(({ metric }) => metric === 'write.inServer')
         if (write !== undefined) {
-          seen.add(kind)
           const todayMs = (write.today ?? 0) / 1_000
-          expect([write.sources.today, isOfProduction(todayMs)], `${todayMs} ms`).toEqual(['production', true])
-          expect(write.sources.recommended).not.toBe('test-servers')
+          // A record has no stages to which the trials of a remedy could apply, so the test servers then give both values.
+          const isOwn = write.sources.today === 'production'
+          seen.add(isOwn ? kind : `test servers beside a ${kind}`)
+          expect(isOfProduction(todayMs), `${todayMs} ms`).toBe(isOwn)
+          if (isOwn) expect(write.sources.recommended).not.toBe('test-servers')
           const today = valueText(write.metric, write.today ?? 0)
           const table = markdownText(outlookTable(json.outlook ?? NO_OUTLOOK, 'all', recommendation, ['your servers']))
-          expect(table).toContain(`| write latency | ${today} |`)
+          expect(table.includes(`| write latency | ${today} |`)).toBe(isOwn)
           expect(page).toContain(`| write latency | ${today} |`)
-          for (const [, shown] of screen.matchAll(/write latency (\S+ ms) /g)) expect(shown).toBe(today)
+          for (const [, shown] of screen.matchAll(/write latency (\S+ ms) (?!instead)/g)) expect(shown).toBe(today)
           const [, before, label] = /write latency \S+(?: ms)? instead of (\S+ ms)([^.]*)/.exec(headline) ?? []
-          if (before !== undefined) expect([before, label]).toEqual([today, expect.stringContaining('your servers')])
+          if (before !== undefined)
+            expect([before, label]).toEqual([today, expect.stringContaining(isOwn ? 'your servers' : 'test servers')])
         }
+        expect(page).not.toMatch(/Your servers\W[^\n]*instead of[^\n.]*(\.\d+ ms)? on the test servers/)
         for (const { state, sources, beforeMs, promisedMs, request } of json.remedies ?? []) {
           seen.add('remedy')
           if (state === 'no-gain') expect(sources.recommended).toBe('test-servers')
-          if (promisedMs !== null) expect(sources.recommended).toBe('calculated')
+          if (promisedMs !== null) expect(sources.recommended).toBe(kind === 'record' ? 'test-servers' : 'calculated')
           if (sources.today === 'production' && request === 'write') expect(isOfProduction(beforeMs)).toBe(true)
         }
       }),
       { numRuns: 12 },
     )
-    expect([...seen].sort()).toEqual(['readings', 'record', 'remedy'])
+    expect([...seen].sort()).toEqual(['readings', 'record', 'remedy', 'test servers beside a record'])
   })
 })

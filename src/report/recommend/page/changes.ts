@@ -28,6 +28,7 @@ import { headlineGain, shownOutlook } from '../screen/headline.ts'
 import { advisedChanges } from '../screen/positions.ts'
 import { cellText } from '../screen/race-table.ts'
 import { savingText } from '../screen/remedies.ts'
+import { serversOf } from '../source-labels.ts'
 
 export function changeSections(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
   const all = advisedChanges(recommendation).filter(({ proposal }) => proposal.source !== 'target')
@@ -123,7 +124,10 @@ function measuredChange(
     facts([
       ['Lines', [joined(lines.map(lineOf)), manual === undefined ? '' : `. Change them by hand: ${manual.why}.`]],
       ['Why', [candidate.why, candidate.answer ?? '', ...onApache].filter(Boolean).join(' ') || null],
-      ['Your servers', remedy === undefined || isInTable(remedy, recommendation) ? null : savingText(remedy) || null],
+      [
+        remedy && serversOf(remedy.sources) === 'test servers' ? 'Test servers' : 'Your servers',
+        remedy === undefined || isInTable(remedy, recommendation) ? null : savingText(remedy) || null,
+      ],
       ['Cost', costsText(row) === '' ? 'No cost is known, and the trials show none.' : messageSentence(costsText(row))],
       ['Also measured', otherFigures(row) || null],
       ...further,
