@@ -2,9 +2,8 @@
 import type { Knob } from '../../config/catalogue/knob.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { readJvmOptions } from '../../config/deployment/jvm-options.ts'
-import type { JvmOption, JvmOptions } from '../../config/deployment/jvm-options.ts'
+import { collectorByJava, type JvmOption, type JvmOptions } from '../../config/deployment/jvm-options.ts'
 import type { EffectiveValue, ValueOrigin } from './effective.ts'
-import { collectorByJava } from '../../config/formats/start-script.ts'
 
 const HEAP: Knob = { key: 'jvm.heapMiB', group: 'jvm', type: 'int', unit: 'MiB' }
 const HEAP_SHARE: Knob = { key: HEAP.key, group: 'jvm', type: 'string' }

@@ -170,6 +170,11 @@ export function jvmOptionsOf(file: string, script: StartScript, shell: ShellVari
   }
 }
 
+/** @param java null: unknown, which counts as the newest @returns the name as in `-XX:+Use…GC`; null if the script selects none this way */
+export function collectorByJava({ collectorsByJava = [] }: StartScript, java: number | null): string | null {
+  return collectorsByJava.findLast(({ sinceJava }) => sinceJava <= (java ?? Infinity))?.name ?? null
+}
+
 /** HBase's file also has the options of masters and region servers, and general ones that a single process may override. */
 export function isShared({ variable }: Pick<JvmOption, 'variable'>, script: StartScript): boolean {
   return script.sharesVariables === true && variable !== script.optionVariable

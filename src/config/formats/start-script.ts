@@ -94,11 +94,6 @@ export function hbaseScript(
   }
 }
 
-/** @param java null: unknown, which counts as the newest @returns the name as in `-XX:+Use…GC`; null if the script selects none this way */
-export function collectorByJava({ collectorsByJava = [] }: StartScript, java: number | null): string | null {
-  return collectorsByJava.findLast(({ sinceJava }) => sinceJava <= (java ?? Infinity))?.name ?? null
-}
-
 /** With the variables that Java itself reads. */
 export function commandLineOf({ options }: StartScript): string {
   return `$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS ${options} $_JAVA_OPTIONS`

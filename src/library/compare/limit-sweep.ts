@@ -78,7 +78,7 @@ export async function searchLimit(
     progress.note(`The search ends at ${range.valueOf(max)}, because higher limits do not fit this machine.`)
   // An interruption keeps the finished tries.
   const unlessEnded = (error: unknown): Promise<null> =>
-    disturbances.hasEnded && tried.size > 0 ? Promise.resolve(null) : Promise.reject(error as Error)
+    disturbances.hasEnded && tried.size > 0 ? Promise.resolve(null) : Promise.reject(error)
   for (let next = search.next; next !== null && !signal.aborted; next = search.next) {
     const own = tried.get(next) ?? { amount: next, results: [] }
     const name = `${range.key}=${range.valueOf(next)}`

@@ -1,12 +1,11 @@
 /** The garbage collector of the user's servers, and their options for speed and memory. Every run on Apache ZooKeeper applies them. */
 import { withGaps, withRemarkedGap } from '../gaps/plan-gaps.ts'
-import { optionName, type JvmOptions } from '../../config/deployment/jvm-options.ts'
+import { collectorByJava, optionName, type JvmOptions } from '../../config/deployment/jvm-options.ts'
 import { ALL_COLLECTORS, COLLECTORS, HEAP_DEFAULT_MIB, jvmFlags, jvmOptionProblem } from './jvm-options.ts'
 import type { PlanGap, RunPlan } from './plan.ts'
 import type { PlannedJvm } from './planned-jvm.ts'
 import { isMeasuredOption, isPreTouch } from '../steps/harmless-options.ts'
 import { initialHeapBytesOf } from '../../config/deployment/tuning-options.ts'
-import { collectorByJava } from '../../config/formats/start-script.ts'
 import { ON_RUNNING_SERVERS } from '../steps/cpu-limit.ts'
 
 interface UserJvm {
