@@ -1,8 +1,8 @@
 /** The heap and the garbage collector of a server, in the form of settings. */
 import type { Knob } from '../../config/catalogue/knob.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { readJvmOptions } from '../../config/deployment/jvm-options.ts'
-import { collectorByJava, type JvmOption, type JvmOptions } from '../../config/deployment/jvm-options.ts'
+import { collectorByJava, readJvmOptions } from '../../config/deployment/jvm-options.ts'
+import type { JvmOption, JvmOptions } from '../../config/deployment/jvm-options.ts'
 import type { EffectiveValue, ValueOrigin } from './effective.ts'
 
 const HEAP: Knob = { key: 'jvm.heapMiB', group: 'jvm', type: 'int', unit: 'MiB' }

@@ -77,8 +77,10 @@ export async function searchLimit(
   if (max < range.max)
     progress.note(`The search ends at ${range.valueOf(max)}, because higher limits do not fit this machine.`)
   // An interruption keeps the finished tries.
-  const unlessEnded = (error: unknown): Promise<null> =>
-    disturbances.hasEnded && tried.size > 0 ? Promise.resolve(null) : Promise.reject(error)
+  const unlessEnded = (error: unknown): null => {
+    if (disturbances.hasEnded && tried.size > 0) return null
+    throw error
+  }
   for (let next = search.next; next !== null && !signal.aborted; next = search.next) {
     const own = tried.get(next) ?? { amount: next, results: [] }
     const name = `${range.key}=${range.valueOf(next)}`
