@@ -27,7 +27,7 @@ import { nextCommands } from './next-commands.ts'
 import { withAssignments } from './pinned-settings.ts'
 import { readFacts } from './read-facts.ts'
 import { claimOutput, readRequest, type RecommendRequest } from './recommend-request.ts'
-import { describeResult, writeResult, type Recommended } from './recommendation-output.ts'
+import { preparedResult, writeResult, type Recommended } from './recommendation-output.ts'
 import { onHosts, taskOf } from './search-task.ts'
 import { measureInTrials, type TrialInputs } from './trial-evidence.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
@@ -65,7 +65,7 @@ export async function recommend(
   const recommendation = withExposedBugs(withNewServers(decided, facts, request.flags))
   checkConsent(recommendation, facts.accepted, caller)
   const next = nextCommands(recommendation, request, caller)
-  const described = await interruptibly(() => describeResult(recommendation, facts, folder, next), caller.signal).catch(
+  const prepared = await interruptibly(() => preparedResult(recommendation, facts), caller.signal).catch(
     (cause: unknown) => {
       if (!caller.signal.aborted || request.method !== 'trials') throw cause
       const what = 'interrupted after the last trial; the trials are saved'
@@ -73,7 +73,7 @@ export async function recommend(
       throw new ZktuneError('Interrupted', { where: 'zktune recommend', what, mend, cause })
     },
   )
-  const result = writeResult(described, folder)
+  const result = writeResult(prepared, folder, next)
   noteKeptFiles(folder, caller)
   return { ...result, request }
 }

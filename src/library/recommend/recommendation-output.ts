@@ -48,12 +48,10 @@ export interface Recommended {
   readonly unsaved: readonly Problem[]
 }
 
-/** Makes all files and texts in memory, which takes seconds for a large deployment. */
-export function describeResult(
+/** Edits the files and plans their rollout in memory, which takes seconds for a large deployment. */
+export function preparedResult(
   decided: Recommendation,
   facts: Pick<RecommendFacts, 'deployment' | 'server' | 'findings' | 'slowFindings'>,
-  folder: Pick<OutputFolder, 'name'>,
-  next: NextCommands,
 ) {
   const changed = changedDeployment(decided, facts)
   const findings =
@@ -84,6 +82,20 @@ export function describeResult(
     changed && repairedDeployment(decided, facts),
   )
   const planFiles = rollout === null ? [] : planFolderFiles(rollout, `${PLAN_FOLDER}/`)
+  return { recommendation, changed, findings, rollout, files, planFiles }
+}
+
+export function writeResult(
+  { recommendation, changed, findings, rollout, files, planFiles }: ReturnType<typeof preparedResult>,
+  folder: OutputFolder,
+  next: NextCommands,
+): Recommended {
+  const unsaved: Problem[] = []
+  const mend = isMeasured(recommendation) ? undefined : 'Use --output for a folder that you can write to.'
+  gather(unsaved, () => {
+    removeOutdated(folder, [...files, ...planFiles, ...resultFiles(recommendation)])
+    writeRecommendation(folder, [...files, ...planFiles], mend)
+  })
   const destination = { folder: folder.name, config: changed === null ? null : configIn(folder.name, changed) }
   const output = {
     files: [...files, ...planFiles.slice(-1), ...resultFiles(recommendation)],
@@ -101,19 +113,6 @@ export function describeResult(
     { name: PAGE_FILE, text: markdownText(page) },
     { name: REPORT_FILE, text: htmlText(page, pageAssets()) },
   ]
-  return { recommendation, files: [...files, ...planFiles], pages, json, document }
-}
-
-export function writeResult(
-  { recommendation, files, pages, json, document }: ReturnType<typeof describeResult>,
-  folder: OutputFolder,
-): Recommended {
-  const unsaved: Problem[] = []
-  const mend = isMeasured(recommendation) ? undefined : 'Use --output for a folder that you can write to.'
-  gather(unsaved, () => {
-    removeOutdated(folder, [...files, ...resultFiles(recommendation)])
-    writeRecommendation(folder, files, mend)
-  })
   if (unsaved.length === 0) gather(unsaved, () => writeRecommendation(folder, pages, mend))
   if (unsaved.length === 0 && isMeasured(recommendation)) gather(unsaved, () => folder.saveRecord())
   return {

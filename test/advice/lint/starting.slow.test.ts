@@ -1,4 +1,6 @@
 /** Mistakes between the files and the running server: in the shell, the unit, the image and the names of pods. */
+import { writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { withChanges } from '../../../src/files/changed-files.ts'
 import { readDeployment } from '../../../src/files/server-files.ts'
@@ -37,11 +39,14 @@ describe('a shell file', () => {
     expectOne(found('shell-file-format', texts), /byte order mark/)
   })
 
-  test('gets no further option while its line ends would break that option', () => {
-    const deployment = readDeployment(written({ 'zoo.cfg': ZOO_CFG, 'java.env': 'JVMFLAGS=-Da\r\n' }))
-    const { files, refused } = withChanges(deployment, [{ kind: 'heap', mebibytes: 300 }])
-    expect(files).toEqual([])
-    expect(refused[0]?.why).toContain('LF line ends')
+  test('gets a further option with CR LF, but none in UTF-16', () => {
+    const changed = (file: string) => withChanges(readDeployment(file), [{ kind: 'heap', mebibytes: 300 }])
+    expect(changed(written({ 'zoo.cfg': ZOO_CFG, 'java.env': 'JVMFLAGS=-Da\r\n' })).files[0]?.after).toMatch(
+      /^JVMFLAGS=-Da\r\n.*-Xmx300m" #.*\r\n$/,
+    )
+    const file = written({ 'zoo.cfg': ZOO_CFG })
+    writeFileSync(join(dirname(file), 'java.env'), '\ufeffJVMFLAGS=-Da\n', 'utf16le')
+    expect(changed(file).refused[0]?.why).toContain('UTF-8')
   })
 
   test.each([

@@ -38,7 +38,7 @@ const TUNED = {
   'autopurge.snapRetainCount': 7,
 }
 const STYLE = { hasColour: false, hasUnicode: false, columns: 80 }
-const CALLER = { environment: {}, settings: [] } as unknown as Caller
+const CALLER = { environment: {}, settings: [], signal: new AbortController().signal } as unknown as Caller
 
 function fileOf(name: string, values: Values): string {
   return written({

@@ -12,7 +12,12 @@ import { settingFrom } from '../../plan/saved-plan.ts'
 const folder = mkdtempSync(join(tmpdir(), 'engine-choice-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 let files = 0
-const caller = { environment: {}, settings: [], progress: { note: () => undefined } } as unknown as Caller
+const caller = {
+  environment: {},
+  settings: [],
+  signal: new AbortController().signal,
+  progress: { note: () => undefined },
+} as unknown as Caller
 
 function fileWith(line: string): string {
   const file = join(folder, `${++files}.cfg`)

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { OutputFolder } from '../../../src/base/io/output-folder.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import { ALL_KNOWN } from '../../../src/config/catalogue/knowledge.ts'
-import { describeResult, writeResult } from '../../../src/library/recommend/recommendation-output.ts'
+import { preparedResult, writeResult } from '../../../src/library/recommend/recommendation-output.ts'
 import type { RemoteAdvice } from '../../../src/report/recommend/published/published-result.ts'
 import { restoredRecommendation } from '../../../src/report/recommend/published/restore.ts'
 import { faultsOf } from '../../cli/schema/published-schema.ts'
@@ -52,13 +52,11 @@ function filesOf(advice: RemoteAdvice, text: string | null = TOLD): ReadonlyMap<
   const server = text === null ? null : { file: 'zk1:2181', knowledge: ALL_KNOWN, text: new Secret(text) }
   const folder = join(folderWith({}), 'advice')
   using output = new OutputFolder(folder)
-  const described = describeResult(
+  const prepared = preparedResult(
     { ...restoredRecommendation(advice, []), sizing: factsWith().sizing },
     { deployment: null, server, findings: [] },
-    output,
-    NEXT,
   )
-  writeResult(described, output)
+  writeResult(prepared, output, NEXT)
   return filesIn(folder)
 }
 

@@ -5,7 +5,7 @@ import { dirname, join, relative } from 'node:path'
 import { OutputFolder } from '../../../src/base/io/output-folder.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
 import { readDeployment } from '../../../src/files/server-files.ts'
-import { describeResult, writeResult } from '../../../src/library/recommend/recommendation-output.ts'
+import { preparedResult, writeResult } from '../../../src/library/recommend/recommendation-output.ts'
 import type { Document } from '../../../src/report/document/document.ts'
 import type { MeasuredRecommendation } from '../../../src/tools/recommend/decision/recommendation.ts'
 import { decidedAgain, NEXT } from './recommendation-example.ts'
@@ -40,7 +40,7 @@ export function writeFor(
   const server = first && { ...first, text: new Secret(fixedText ?? first.text.reveal()) }
   const decided = decidedAgain({ ...recommendation, startFile: config }, server)
   using output = new OutputFolder(folder)
-  return writeResult(describeResult(decided, { deployment, server, findings: [] }, output, NEXT), output).document
+  return writeResult(preparedResult(decided, { deployment, server, findings: [] }), output, NEXT).document
 }
 
 /** The files of a recommendation for a start.cfg, without the path of their temporary folder. @param start null: no file */

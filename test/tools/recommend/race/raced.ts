@@ -13,7 +13,7 @@ import type { Caller } from '../../../../src/library/call/caller.ts'
 import type { RecommendFlags } from '../../../../src/library/call/options.ts'
 import { readFacts } from '../../../../src/library/recommend/read-facts.ts'
 import { readRequest } from '../../../../src/library/recommend/recommend-request.ts'
-import { describeResult, writeResult } from '../../../../src/library/recommend/recommendation-output.ts'
+import { preparedResult, writeResult } from '../../../../src/library/recommend/recommendation-output.ts'
 import { taskOf, withCandidates } from '../../../../src/library/recommend/search-task.ts'
 import { publishedTrials } from '../../../../src/report/recommend/published/publish.ts'
 import { signsOf } from '../../../../src/tools/experiment/trial-signs.ts'
@@ -174,7 +174,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
         const folder = mkdtempSync(join(tmpdir(), 'zktune-race-'))
         onTestFinished(() => rmSync(folder, { recursive: true }))
         using output = new OutputFolder(folder)
-        writeResult(describeResult(recommendation, facts, output, NEXT), output)
+        writeResult(preparedResult(recommendation, facts), output, NEXT)
         return readFileSync(join(folder, basename(request.flags.config ?? '')), 'latin1')
       },
       get screen() {
