@@ -25,6 +25,7 @@ import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { gapList } from '../../report/config/gap-text.ts'
 import { endedByFailure } from '../../base/kernel/disturbance.ts'
+import { interruptibly } from '../../base/io/interruptibly.ts'
 
 /** Prints the comparison. After an interruption it covers the completed pairs. */
 export async function compareCommand(names: readonly string[], flags: CompareFlags, shell: Shell): Promise<ExitCode> {
@@ -32,7 +33,7 @@ export async function compareCommand(names: readonly string[], flags: CompareFla
   checkExports(flags.export ?? [], flags.sweep === undefined ? COMPARISON_ENDINGS : SWEEP_ENDINGS, problems)
   if (flags.printConfig !== true) return printCompared(await compare(names, flags, shell, problems), flags, shell)
   const { request } = await planComparison(names, flags, shell, problems)
-  printConfig(request.arms, flags, shell)
+  await printConfig(request.arms, flags, shell)
   return EXIT.done
 }
 
@@ -44,7 +45,7 @@ export async function sweepCommand(flags: BenchFlags, shell: Shell): Promise<Exi
   const { request } = await planSweep(flags, shell, problems)
   const { arms } = request
   const [first] = arms
-  if (flags.json === true || first === undefined) printConfig(arms, flags, shell)
+  if (flags.json === true || first === undefined) await printConfig(arms, flags, shell)
   else {
     for (const text of remarksOf(arms)) shell.progress.note(text)
     const points = titled(
@@ -92,10 +93,10 @@ export function exitCodeOf(result: CompareResult, failOn: readonly FailOn[]): Ex
   return has('inconclusive') ? EXIT.inconclusive : EXIT.done
 }
 
-function printConfig(arms: readonly Arm[], { json }: OutputFlags, shell: Shell): void {
+async function printConfig(arms: readonly Arm[], { json }: OutputFlags, shell: Shell): Promise<void> {
   // The JSON has the remarks.
   if (json !== true) for (const text of remarksOf(arms)) shell.progress.note(text)
-  const differences = differingArms(arms)
+  const differences = await interruptibly(() => differingArms(arms), shell.signal)
   shell.print(
     json === true
       ? `${JSON.stringify({ arms, differences }, null, 2)}\n`

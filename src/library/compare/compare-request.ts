@@ -84,11 +84,12 @@ export async function planComparison(
   const named = await read(source, problems)
   const arms = (problems.length === 0 ? await movedToApache(named, source, caller, read) : null) ?? named
   if (swept) checkSameLoad(arms, problems)
-  const request = { ...readRequest(arms, flags, problems), ...(swept && { sweep: sweepPlanOf(swept, given) }) }
+  const stated = await interruptibly(() => readRequest(arms, flags, problems), caller.signal)
+  const request = { ...stated, ...(swept && { sweep: sweepPlanOf(swept, given) }) }
   throwProblems(problems)
   for (const { plan } of arms) checkReleaseFlag(flags.zookeeperVersion, plan.engine, caller.settings)
   const { checkRequest } = await import('../../tools/compare/run-compare.ts')
-  checkRequest(request)
+  await interruptibly(() => checkRequest(request), caller.signal)
   return { request, failOn }
 }
 

@@ -187,7 +187,7 @@ function ruledChanges({ derived, mends }: RemoteAdvice | RecommendDocument): rea
 
 /** Earlier releases have no positions, so their offers are the user's choice. */
 function proposalsOf(head: PublishedHead, differences: readonly ListedChange[]): readonly DecidedProposal[] {
-  return storedProposals(head, differences).flatMap((proposal) => {
+  const proposals = storedProposals(head, differences).flatMap((proposal) => {
     const parts = (head.positions ?? []).flatMap(({ name, position, reason, failure = null, decision, changes }) => {
       const fixes = proposal.fixes.filter((fix) => changes.some(({ key, to }) => key === fix.key && to === fix.to))
       const isPart =
@@ -196,6 +196,9 @@ function proposalsOf(head: PublishedHead, differences: readonly ListedChange[]):
     })
     return parts.length === 0 ? [proposal] : parts
   })
+  // Among changes of equal importance, the first one leads the headline.
+  const placeOf = ({ name }: DecidedProposal): number => (head.positions ?? []).findIndex((each) => each.name === name)
+  return proposals.toSorted((one, other) => placeOf(one) - placeOf(other))
 }
 
 function storedProposals(
