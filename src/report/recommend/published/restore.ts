@@ -28,6 +28,7 @@ import type { LoggedTrial } from '../../../tools/recommend/trials/trial-log.ts'
 import type { PublishedHead, PublishedRecommendation, RecommendDocument, RemoteAdvice } from './published-result.ts'
 import { adviceOfJoint, rowsOfReleased, startFiguresOf } from './released-rows.ts'
 import { sourcedRemedy } from '../../../tools/recommend/decision/outlook/ranked-remedies.ts'
+import { KNOWN_CHANGES } from '../../../tools/recommend/candidates/known-changes.ts'
 
 /** @param records the trials of its journal; empty if that is gone */
 export function restoredRecommendation(
@@ -212,7 +213,8 @@ function storedProposals(
       'applied',
     ),
     ...offers.map((offer): DecidedProposal => {
-      const ofBasis = offer.basis === 'measured' ? 'known' : 'calculation'
+      const isKnown = offer.basis === 'measured' || KNOWN_CHANGES.some(({ name }) => name === offer.name)
+      const ofBasis = isKnown ? 'known' : 'calculation'
       const proposal = stored(offerParts(offer, offer.name === SEARCH_OFFER ? 'search' : ofBasis))
       if (!offer.isAccepted) return { ...proposal, decision: 'offered' }
       const fixes = proposal.fixes.map((fix) => ({ ...fix, ...differences.find(({ key }) => key === fix.key) }))
