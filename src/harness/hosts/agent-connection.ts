@@ -254,7 +254,7 @@ export class AgentConnection {
     this.#lastMessageMs = performance.now()
     const message = jsonRecordIn(line.slice(start)) as FromAgent | null
     if (message === null) {
-      const mend = 'Keep login scripts and background jobs of the host from printing to standard output.'
+      const mend = 'Make sure that login scripts and background jobs on the host do not print to standard output.'
       return this.#lose('another program has printed into a message of the agent', mend)
     }
     switch (message.kind) {

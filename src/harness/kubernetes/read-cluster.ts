@@ -99,7 +99,7 @@ async function readPod(kubectl: Kubectl, pod: ServerPod, parts: PodParts, gaps: 
       `--limit-bytes=${LOG_BYTES_MAX}`,
     ])
     const isCut = Buffer.byteLength(output) >= LOG_BYTES_MAX
-    if (failure !== null || isCut) gaps.push({ part, pod: name, why: failure ?? 'its end is beyond the size limit' })
+    if (failure !== null || isCut) gaps.push({ part, pod: name, why: failure ?? 'it exceeds the size limit' })
     return output
   }
   const isRunning = whyNotRunning(pod) === null
@@ -110,6 +110,6 @@ async function readPod(kubectl: Kubectl, pod: ServerPod, parts: PodParts, gaps: 
   ])
   if (typeof inside === 'string') gaps.push({ part: 'inside', pod: name, why: inside })
   else if (inside?.zooCfg === '')
-    gaps.push({ part: 'settings', pod: name, why: 'no JVM in the container names a readable zoo.cfg' })
+    gaps.push({ part: 'settings', pod: name, why: 'no JVM in the container was started with a readable zoo.cfg' })
   return { ...pod, log, previousLog, inside: typeof inside === 'string' ? null : inside }
 }

@@ -123,7 +123,7 @@ export function headlineOf(result: CompareResult, comparison: ArmComparison): st
 function measuredTitle(result: CompareResult, comparison: ArmComparison): string {
   const name = armName(result.arms, comparison.arm)
   const both = `${baselineName(result)} and ${name}`
-  if (needsNoVerdict(result, comparison)) return `${both} differ in nothing that acts on speed`
+  if (needsNoVerdict(result, comparison)) return `${both} do not differ in any setting that affects speed`
   const scaling = scalingSentence(result, comparison)
   if (scaling !== null) return scaling
   if (comparison.verdict === 'no-difference') return `No measured difference between ${both}`
@@ -240,9 +240,9 @@ export function verdictWord({ verdict }: ArmComparison): string {
 export function verdictReason(result: CompareResult, comparison: ArmComparison): string {
   const { verdict } = comparison
   if (isDecidedByErrors(result, comparison)) return ' (by failed requests; the results cover only the others)'
-  if (verdict === 'inconclusive' && isUntested(comparison)) return ' (the test servers lack the difference)'
+  if (verdict === 'inconclusive' && isUntested(comparison)) return ' (the change does not apply to the test servers)'
   const stale = staleName(result, comparison)
-  if (stale !== null) return ` (${stale} gives stale answers; the table has only the speed)`
+  if (stale !== null) return ` (${stale} gives stale answers; the table shows only the speed)`
   const figures = shownFigures(comparison)
   const parts = (['worse', 'better', 'no-difference', 'inconclusive'] as const).flatMap((each) => {
     const names = figures.filter((figure) => figure.verdict === each).map(({ metric }) => metricWords(metric))
@@ -269,10 +269,10 @@ export function openQuestions(
   const knownOf = (figure: ComparedFigure): string => {
     const { ratio, low, high, pairs, isHigherBetter } = figure
     if (ratio === null)
-      return isCost(figure) ? 'has no pair with two figures above 0' : 'has no pair with enough samples'
+      return isCost(figure) ? 'has no pair in which both values are above 0' : 'has no pair with enough samples'
     if (low === null || high === null) return `has no interval from ${counted(pairs, 'pair')}`
     if (hasTooFewPairs(figure)) return `varies too much for ${counted(pairs, 'pair')}`
-    if (isBounded(figure, result)) return `has a small change at most, ${betweenText(figure)}`
+    if (isBounded(figure, result)) return `changes only slightly, if at all: ${betweenText(figure)}`
     if (!excludesNoChange(figure)) return 'may be better or worse'
     const looks = `looks ${ratio > 1 === isHigherBetter ? 'better' : 'worse'}`
     if (isSmall(figure, result)) return `${looks}, but perhaps by less than ${within}`
@@ -297,7 +297,7 @@ function isCost({ metric }: ComparedFigure): boolean {
 
 function settlingText(figure: ComparedFigure, { design, partial }: CompareResult): string {
   const { morePairs, ratio } = figure
-  if (ratio === null) return isCost(figure) ? '' : '; longer trials would have more'
+  if (ratio === null) return isCost(figure) ? '' : '; longer trials would collect more'
   if (morePairs === null) return '; more pairs would settle it'
   if (morePairs > SUGGESTED_PAIRS_MAX) return '; only longer trials or a quieter machine can settle it'
   const forecast = `; about ${counted(morePairs, 'more pair')} would settle it`

@@ -111,7 +111,7 @@ function withLogDevices(difference: ArmDifference, baseline: RunPlan, arm: RunPl
   const effect =
     one !== null && one === other
       ? 'Both logs are on the same device, so this does not measure a separate disk. Give --log-dir a folder on another device.'
-      : 'On a device of its own, the log does not wait for the writes of snapshots.'
+      : 'On a separate device, the log does not wait for snapshot writes.'
   return { ...difference, baseline: on(difference.baseline, one), arm: on(difference.arm, other), effect }
 }
 

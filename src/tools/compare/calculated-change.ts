@@ -167,7 +167,7 @@ function untestedRows(files: Files): readonly ChangeRow[] {
     const row = { key, baseline: values[0].value, arm: values[1].value }
     if (isOfResources(difference)) return { ...row, effect: `${effect} (not measured)`, canChangeSpeed: true }
     const isReplaced = isPlacement(key) && values.some(({ origin }) => origin.kind !== 'derived')
-    return isReplaced ? { ...row, effect: 'the test uses its own', canChangeSpeed: false } : []
+    return isReplaced ? { ...row, effect: 'the test servers use their own value', canChangeSpeed: false } : []
   })
 }
 

@@ -219,7 +219,7 @@ function verdictOf(figures: readonly ComparedFigure[], first: Arm, arm: Arm, tri
       because: `in the baseline, ${sideErrorsText(trials, first)}; ${all}`,
     }
   if (isUntested(differingOf(first, arm)))
-    return { verdict: 'inconclusive', because: 'the test servers lack the difference' }
+    return { verdict: 'inconclusive', because: 'the change does not apply to the test servers' }
   if (isWorse && isBetter) return { verdict: 'mixed', because }
   if (isBetter && figures.some(mayLoseByStalls)) return { verdict: 'inconclusive', because: `it stalled; ${all}` }
   if (isWorse || isBetter) return { verdict: isWorse ? 'worse' : 'better', because }

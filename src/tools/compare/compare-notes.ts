@@ -101,7 +101,7 @@ function sessionNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): rea
   if (!isUneven || trials.every(({ hasReachedShare }) => hasReachedShare === undefined)) return []
   let even = sessions
   while (counts.some((count) => even % count !== 0)) even++
-  const text = `The servers have unequal parts of the ${counted(sessions, 'session')}, which can lower a throughput. Fix: --sessions ${even}.`
+  const text = `The ${counted(sessions, 'session')} cannot be spread evenly over the servers, which can lower the throughput. Fix: --sessions ${even}.`
   return [{ kind: 'sessions', text }]
 }
 
@@ -155,9 +155,9 @@ function costNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): readon
   const texts = trials.flatMap(({ arm, doubtfulCosts = [] }) =>
     doubtfulCosts.map(({ metric, problem, scaled }) => {
       const words = metricWords(metric)
-      if (problem !== null) return `${armName(arms, arm)} has no figure for ${words}: ${problem}.`
+      if (problem !== null) return `${armName(arms, arm)} has no result for ${words}: ${problem}.`
       const how = scaled === 'extrapolated' ? 'extrapolated to the full state' : 'lower than with the full state'
-      return `The figures for ${words} are ${how}.`
+      return `The values for ${words} are ${how}.`
     }),
   )
   return [...new Set(texts)].map((text) => ({ kind: 'costs', text }))
@@ -169,7 +169,7 @@ function smallTreeNotes(arms: readonly Arm[]): readonly CompareNote[] {
     SMALL_LIVE_BYTES
   if (!haveOtherJvms(arms) || !arms.every(isSmall)) return []
   const text =
-    'with a tree as small as this one, collectors hardly differ. Fix: give the size of yours with --tree or --from.'
+    'garbage collectors hardly differ with a tree as small as this one. Fix: give the size of your tree with --tree or --from.'
   return [{ kind: 'small-tree', text }]
 }
 

@@ -36,7 +36,7 @@ export class JvmUse {
     const names = this.apart.map((label) => armName(arms, label))
     const text =
       `${names.join(', ')} ran in other JVMs than ${armName(arms, arms[0]?.label ?? '')}, because of JVM options or of settings that a JVM reads only once. ` +
-      'Two JVMs can differ by chance, so the intervals are wider, and more pairs do not remove that part. Fix: confirm a small difference with --fresh-jvm.'
+      'Two JVMs can differ by chance, so the intervals are wider, and more pairs do not remove this uncertainty. Fix: confirm a small difference with --fresh-jvm.'
     return [...problems, ...(names.length > 0 ? [text] : [])].map((each) => ({ kind: 'jvms', text: each }))
   }
 }

@@ -103,7 +103,7 @@ export class HostedServer implements ServerProcess {
     const found = await Promise.all(values.map(({ path }) => jvm.ask('read', path)))
     for (const [index, { key, value }] of values.entries()) {
       if (found[index] === value || found[index] === 'unused') continue
-      const what = `${key} is not in force: the server has ${found[index]} instead of ${value}`
+      const what = `${key} was not applied: the server uses ${found[index]} instead of ${value}`
       throw new ZktuneError('ServerFailed', { where: `server ${this.id}`, what, mend: 'Use --fresh-jvm.' })
     }
     this.#isServing = true

@@ -125,8 +125,8 @@ export function withoutOneLeader(servers: readonly SeenServer[]): readonly StopR
   }
   const leaders = servers.filter(({ role }) => role === 'leader').map(({ name }) => name)
   if (leaders.length === 1) return []
-  const what = leaders.length === 0 ? 'None of these servers leads.' : `Several servers lead: ${leaders.join(', ')}.`
-  return [{ kind: 'no-leader', text: `${what} Name each server of one ensemble once.` }]
+  const what = leaders.length === 0 ? 'None of these servers is the leader.' : `Several servers are leaders: ${leaders.join(', ')}.`
+  return [{ kind: 'no-leader', text: `${what} Specify each server of one ensemble once.` }]
 }
 
 function unidentified(

@@ -22,8 +22,8 @@ export async function kerberosError(
   if (!answers.includes(true)) return null
   return new ZktuneError(cause.code, {
     where: hosts.map(endpointText).join(),
-    what: 'the servers take no password: a login requires Kerberos, which zktune does not have',
-    mend: `${WITH_KERBEROS} If the servers are meant to take passwords, set fips-mode=false on them.`,
+    what: 'the servers do not accept passwords: a login requires Kerberos, which zktune does not support',
+    mend: `${WITH_KERBEROS} If the servers are meant to accept passwords, set fips-mode=false on them.`,
     cause,
   })
 }

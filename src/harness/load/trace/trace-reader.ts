@@ -23,8 +23,8 @@ export function readTraceHeader(file: string): TraceHeader {
   const text = (isGzip(head) ? unpacked(head) : head).toString('utf8', 0, HEAD_BYTES)
   const header = jsonRecordIn(text.slice(0, Math.max(0, text.indexOf('\n'))))
   if (header?.['format'] !== TRACE_FORMAT) {
-    const mend = 'Name a file that zktune record --trace or zktune workload --trace has written.'
-    throw new ZktuneError('BadConfigValue', { where: file, what: 'this is not a trace of zktune', mend })
+    const mend = 'Specify a file written by zktune record --trace or zktune workload --trace.'
+    throw new ZktuneError('BadConfigValue', { where: file, what: 'this is not a zktune trace', mend })
   }
   if (typeof header['version'] === 'number' && header['version'] > TRACE_VERSION) {
     const what = `the trace has version ${header['version']}, and this release reads up to version ${TRACE_VERSION}`
@@ -144,7 +144,7 @@ function headOf(file: string): Buffer {
     }
   } catch (error) {
     const what = `cannot read the trace: ${explainSystemError(error).what}`
-    throw new ZktuneError('DiskFailed', { where: file, what, mend: 'Name a readable trace file.', cause: error })
+    throw new ZktuneError('DiskFailed', { where: file, what, mend: 'Specify a readable trace file.', cause: error })
   }
 }
 

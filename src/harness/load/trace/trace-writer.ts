@@ -69,7 +69,7 @@ export class TraceWriter {
       fd = openSync(file, 'wx', FILE_MODE)
       return new TraceWriter(file, fd, bytesMax)
     } catch (error) {
-      if (fd === null) throw failed(file, error, 'Name a new file in an existing, writable folder.')
+      if (fd === null) throw failed(file, error, 'Specify a new file in an existing, writable folder.')
       closeSync(fd)
       rmSync(file, { force: true })
       throw failed(file, error, 'Use a disk with more free space.')

@@ -134,7 +134,7 @@ function obstacleOf(cost: Cost, plan: RunPlan): { readonly what: string; readonl
   if (cost.needsRate === true && dailyRate(plan) === null) {
     return {
       what: 'it depends on the request rate, and the run has none',
-      mend: 'Add the rate of an ordinary day, such as --rate 500, or --from with the figures of your servers.',
+      mend: 'Add the rate of an ordinary day, such as --rate 500, or --from with the metrics of your servers.',
     }
   }
   return plan.hosts === undefined && faultCostsOf('hang').includes(cost.name) ? pauseObstacle() : null

@@ -74,6 +74,6 @@ function findingText(finding: MachineFinding): string {
     case 'few-files':
       return `a server can need ${finding.needed} open files, and the limit is ${finding.limit}. Fix: raise it with ulimit -n, or use fewer sessions.`
     case 'coarse-timer':
-      return `the timer of this system ticks every ${Math.round(finding.tickMs)} ms, so zktune waits actively at a fixed rate.`
+      return `the timer of this system ticks every ${Math.round(finding.tickMs)} ms, so zktune busy-waits to keep a fixed rate.`
   }
 }

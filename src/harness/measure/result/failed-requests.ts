@@ -20,7 +20,7 @@ const CAUSES: Readonly<Record<string, string>> = {
   UNSENT: 'the servers could not keep up with the rate',
   THROTTLEDOP: 'the servers drop requests that wait longer than throttled_op_wait_time',
   QUOTAEXCEEDED: 'a znode has reached its quota',
-  NOAUTH: 'an ACL does not admit the clients',
+  NOAUTH: 'an ACL denies access to the clients',
   AUTHFAILED: 'the servers refused the login',
   SESSIONCLOSEDREQUIRESASLAUTH: 'the servers require a login',
   NOTREADONLY: 'a server without a quorum accepts only reads',
@@ -37,7 +37,7 @@ export function summedErrors(parts: readonly { readonly errors?: ErrorCounts }[]
   return sums
 }
 
-/** ` with NOAUTH, because an ACL does not admit the clients`, to follow "failed". The most frequent error gives the cause. */
+/** ` with NOAUTH, because an ACL denies access to the clients`, to follow "failed". The most frequent error gives the cause. */
 export function errorsClause(errors: ErrorCounts, plan: RunPlan): string {
   // A reply that is too long also ends the other requests of its connection.
   const weightOf = (code: string): number => (code === REPLY_TOO_LONG.name ? Infinity : (errors[code] ?? 0))

@@ -119,7 +119,7 @@ async function restartFollowers(
   if (followers.length === 0)
     throw new ZktuneError('NotSupported', {
       where: 'ensemble',
-      what: 'the quorum needs each of its followers',
+      what: 'stopping any follower would break the quorum',
       mend: 'Give the servers equal weights.',
     })
   const returns: RecoveredServer[] = []

@@ -13,8 +13,8 @@ import { largeRequestCause, tooLongCause } from '../../../harness/measure/result
 const OF_OVERLOAD: readonly string[] = ['UNANSWERED', 'UNSENT', 'CONNECTIONLOSS', 'SESSIONEXPIRED', 'OPERATIONTIMEOUT']
 const MARKS: Readonly<Record<LatencyMark, string>> = {
   'shared-cores': 'the requests wait for the cores that servers and clients share',
-  'machine-pauses': 'the whole machine stands still at times',
-  'load-generator': 'the load generator sends late',
+  'machine-pauses': 'the whole machine pauses at times',
+  'load-generator': 'the load generator sends requests late',
 }
 const OF_MACHINE: readonly BottleneckCause[] = ['all-cores', 'load-generator']
 const OF_ZOOKEEPER: readonly BottleneckCause[] = [

@@ -62,8 +62,8 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     name: returnName(PROVIDER),
     label: 'no Prometheus provider',
     action: 'Removes metricsProvider.className.',
-    why: 'The provider updates several summaries for each request. No setting and no release up to 3.9 avoids that work.',
-    cost: 'the servers lose /metrics, and names in mntr change',
+    why: 'The provider updates several summaries for each request. That work cannot be turned off in any release up to 3.9.',
+    cost: 'the servers lose /metrics, and metric names in mntr change',
     question: 'Can your monitoring read mntr instead?',
     forFacts: {
       source: 'feature',
@@ -76,7 +76,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     name: returnName('audit.enable'),
     label: 'no audit log',
     action: 'Removes audit.enable.',
-    why: 'The audit log gets a line for each write.',
+    why: 'The server adds a line to the audit log for each write.',
     cost: 'no log shows which client has changed a znode',
     question: 'Can you do without the audit log?',
     forFacts: {
@@ -88,7 +88,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'heap-for-speed',
     action: 'Doubles the heap (-Xmx), to at least 512 MiB.',
-    why: 'A larger heap needs fewer collections.',
+    why: 'A larger heap needs fewer garbage collections.',
     cost: 'more memory',
     question: 'Does each server have the memory for this heap?',
     forFacts: {
@@ -103,8 +103,8 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     label: 'ParallelGC',
     action: 'Sets -XX:+UseParallelGC.',
     why: 'The write barriers and background threads of G1 take CPU time from requests.',
-    cost: 'a full collection stops the server, for longer with a larger tree',
-    question: 'Can your clients bear such pauses?',
+    cost: 'a full GC pauses the server, and the pause grows with the tree',
+    question: 'Can your clients tolerate such pauses?',
     losses: ['jvm.collector'],
     forFacts: collectorInPlaceOf(['G1'], 'Parallel'),
   },
@@ -113,17 +113,17 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     label: 'G1',
     action: 'Sets -XX:+UseG1GC.',
     why: 'G1 has shorter pauses than Serial and Parallel, and needs less heap and CPU time than ZGC.',
-    cost: 'the pauses and the memory change with your tree',
-    question: 'Have you compared the pauses with your tree?',
+    cost: 'GC pauses and memory use depend on the size of your tree',
+    question: 'Have you compared the GC pauses on a tree as large as yours?',
     losses: ['jvm.collector'],
     forFacts: collectorInPlaceOf(['Serial', 'Parallel', 'Z', 'Shenandoah'], 'G1'),
   },
   {
     name: 'no-flush-delay',
     action: 'Removes flushDelay and maxWriteQueuePollTime.',
-    why: 'The log is synced at once, so no write waits for others.',
+    why: 'The log is synced immediately, so no write waits for others.',
     cost: 'more syncs, and their CPU time',
-    question: 'Can the disk of the log take more syncs per second?',
+    question: 'Can the log disk handle more syncs per second?',
     forCause: {
       stages: LOG,
       trial: 'pairs',
@@ -139,8 +139,8 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   },
   {
     name: 'no-request-limit',
-    action: 'Removes the limit for which requests wait.',
-    why: 'Requests do not wait for a place below the limit.',
+    action: 'Removes the request limit that makes requests wait.',
+    why: 'Without the limit, a request does not have to wait for others to finish.',
     cost: 'a server works on more requests at once',
     question: 'Can your servers do without this limit?',
     forCause: {
@@ -161,7 +161,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     name: 'faster-disk',
     action: 'You move the transaction log to a faster disk.',
     why: 'Each write waits for a sync of the log on a majority.',
-    cost: 'a disk for each voter, and a move of its logs',
+    cost: 'each voter needs a faster disk, and you must move its logs there',
     forCause: {
       stages: LOG,
       trial: 'pairs',
@@ -226,9 +226,9 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'shorter-pauses',
     action: 'Sets -XX:+UseG1GC.',
-    why: 'G1 does most of a collection while the server runs.',
+    why: 'G1 does most of its garbage collection without pausing the server.',
     cost: 'more memory and CPU time',
-    question: 'Do the pauses stay with enough heap, and does each server have two cores for G1?',
+    question: 'Do the pauses persist even with enough heap, and does each server have two cores for G1?',
     losses: ['jvm.collector'],
     forCause: {
       stages: STAGES,
@@ -270,7 +270,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'even-connections',
     action: 'You spread the clients over all servers.',
-    why: 'A server with most clients queues their requests while the others are idle.',
+    why: 'If most clients connect to one server, their requests queue there while the other servers are idle.',
     cost: 'each rolling restart moves the clients again',
     forCause: {
       stages: STAGES,
@@ -300,7 +300,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     name: 'cheaper-reads',
     action: 'Your clients read smaller values and shorter lists.',
     why: 'Large values and long lists of children keep a server busy.',
-    cost: 'a change of the application',
+    cost: 'you must change the application',
     forCause: {
       stages: ['apply'],
       trial: 'none',
@@ -311,13 +311,13 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     name: 'joined-writes',
     action: 'Your clients send writes together, or in a multi.',
     why: 'Writes that are sent together share their syncs and round trips.',
-    cost: 'a change of the application',
+    cost: 'you must change the application',
     forCause: {
       stages: [...LOG, ...NETWORK],
       trial: 'none',
       fitFor: ({ kind }, { latency }) => {
         if (kind === 'overload') return { step: CAUSE_FIXES[kind] }
-        const step = 'Your sessions wait for each write. Join writes into a multi, or send them together.'
+        const step = 'Your sessions wait for each write. Combine writes into a multi, or send them together.'
         return (kind === 'slow-disk' || kind === 'network') && waitingClients(latency) !== null
           ? { step, mostMs: null }
           : null
@@ -352,7 +352,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     forFacts: {
       valuesFor: ({ hasTlsClients }) => (hasTlsClients ? { 'ssl.sslProvider': 'OPENSSL' } : null),
       review: ({ production }) =>
-        withLibrary(production, 'tcnative', 'May the servers load a library from their temporary folder (no noexec)?'),
+        withLibrary(production, 'tcnative', 'Are the servers allowed to load a library from their temporary folder (no noexec)?'),
     },
   },
   {
@@ -392,9 +392,9 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     action: 'Sets snapshot.compression.method=snappy.',
     why: 'A compressed snapshot needs less disk space and fewer writes.',
     costlyLines: ['snapshot.compression.method=snappy', 'snapshot.compression.method=gz'],
-    cost: 'after a full disk, a purge can delete the last intact snapshot; the AdminServer cannot restore a compressed backup; a returning follower needs a full copy sooner',
+    cost: 'after a full disk, a purge can delete the last intact snapshot; the AdminServer cannot restore a compressed backup; a follower that rejoins needs a full snapshot transfer sooner',
     question:
-      'Do your servers have snappy-java in lib/ and a temporary folder that is not mounted noexec? Do you get an alert before the disk is full? Does your backup take snapshot.*.snappy files, and decompress them for a restore?',
+      'Do your servers have snappy-java in lib/ and a temporary folder that is not mounted noexec? Do you get an alert before the disk is full? Does your backup include snapshot.*.snappy files, and decompress them for a restore?',
     forFacts: {
       valuesFor: ({ snapshotBytes }) =>
         snapshotBytes >= LARGE_SNAPSHOT_BYTES ? { 'snapshot.compression.method': 'snappy' } : null,
@@ -410,7 +410,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     action: 'Raises snapCount or snapSizeLimitInKb.',
     why: 'Each snapshot writes the whole tree.',
     cost: 'each restart and each election reads a longer log',
-    question: 'May a restart and an election take longer?',
+    question: 'Is it acceptable that restarts and elections take longer?',
     forCause: { stages: STAGES, trial: 'none', fitFor: fewerSnapshots },
     forFacts: {
       valuesFor: (facts) =>
@@ -424,7 +424,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'faster-failover',
     action: 'Lowers syncLimit.',
-    why: 'Followers leave a leader that hangs sooner.',
+    why: 'Followers detect a hung leader sooner.',
     cost: 'a shorter stall of the leader causes an election',
     question: 'Are all GC pauses, syncs and network stalls of your servers shorter than that?',
     losses: ['syncLimit'],
@@ -440,7 +440,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     // Closing a TLS socket to a silent peer blocks. Source: Learner.closeSocket and LearnerHandler.closeSocket.
     name: 'background-close',
     action: 'Sets leader.closeSocketAsync=true and learner.closeSocketAsync=true.',
-    why: 'Closing a TLS connection to a silent server does not hold up the election.',
+    why: 'Closing a TLS connection to an unresponsive server does not delay the election.',
     cost: 'a thread for each connection that is being closed',
     question: 'Is the measured cost acceptable?',
     forFacts: {
@@ -471,7 +471,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'zgc',
     action: 'Sets -XX:+UseZGC.',
-    why: 'ZGC collects while the server runs, so its pauses do not grow with the tree.',
+    why: 'ZGC collects garbage while the server runs, so its pauses do not grow with the tree.',
     cost: 'more memory and CPU time',
     question: `Do your servers run Java ${JAVA_WITH_ZGC} or later, with a spare core and memory for the whole heap?`,
     losses: ['jvm.collector'],
@@ -492,7 +492,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     label: 'snapCount=1000000',
     why: 'Each snapshot writes the whole tree.',
     cost: 'each restart and each election reads a longer log',
-    question: 'May a restart and an election take longer?',
+    question: 'Is it acceptable that restarts and elections take longer?',
     forFacts: higherLimit('snapshots', 'snapCount', 1_000_000),
   },
   {
@@ -507,7 +507,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'async-sending',
     label: 'learner.asyncSending=true',
-    why: 'A thread of its own sends the packets of a follower, so a slow link holds up no request.',
+    why: 'A follower sends its packets from a separate thread, so a slow link does not block requests.',
     forFacts: {
       valuesFor: () => ({ 'learner.asyncSending': 'true' }),
       forBottleneck: 'round-trips',
@@ -517,7 +517,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'more-open-requests',
     label: 'globalOutstandingLimit=5000',
-    why: 'More requests are under way during each round trip.',
+    why: 'More requests are in flight during each round trip.',
     forFacts: higherLimit('round-trips', 'globalOutstandingLimit', 5_000),
   },
   {
@@ -529,7 +529,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
   {
     name: 'larger-log-steps',
     label: 'preAllocSize=131072',
-    why: 'The log grows less often, and a sync after a growth takes longer.',
+    why: 'The log file is extended less often, so fewer syncs are slowed down by an extension.',
     forFacts: higherLimit('disk-syncs', 'preAllocSize', 131_072),
   },
 ]

@@ -47,7 +47,7 @@ export function rowCostText(cost: RowCost): string {
     case 'not-excluded':
       return hiddenLossText([cost.figures.metric])
     case 'no-figure':
-      return `a trial with it gave no figure for the ${metricWords(cost.metric)}`
+      return `a trial with this change gave no result for the ${metricWords(cost.metric)}`
     case 'no-time':
       return 'the budget ended before all costs were measured'
   }

@@ -97,7 +97,7 @@ test('says what is wrong with a file', async () => {
       return error as Error
     }
   }
-  expect(read('tickTime=2000\n')?.message).toContain('this is not a trace of zktune')
+  expect(read('tickTime=2000\n')?.message).toContain('this is not a zktune trace')
   expect(read('{"format":"zktune-trace","version":3}\n')?.message).toContain('Use a later release')
   const interrupted = TraceWriter.create(join(folder, 'interrupted'))
   expect(read(readFileSync(join(folder, 'interrupted')))?.message).toContain('the recording was not completed')

@@ -117,7 +117,7 @@ test('servers whose setting is not in force are replaced by servers in new JVMs,
   )
   expect(ensemble.jvms).toBeUndefined()
   expect(messages).toEqual([
-    expect.stringMatching(/used new JVMs.*snapCount is not in force: the server has 100000 instead of 77/),
+    expect.stringMatching(/used new JVMs.*snapCount was not applied: the server uses 100000 instead of 77/),
   ])
 })
 

@@ -39,7 +39,7 @@ export function fromArchive(options: ArchiveOptions): ReleaseSource {
       throw new ZktuneError('DamagedFile', {
         where: url,
         what: `its SHA-512 begins with ${found.slice(0, 16)}, and must begin with ${expected.slice(0, 16)}; nothing was installed`,
-        mend: 'Run the command again. If the error stays, use another mirror.',
+        mend: 'Run the command again. If the error persists, use another mirror.',
       })
     }
     onStep('The SHA-512 is correct.')
@@ -86,7 +86,7 @@ async function download(url: string, bytesMax: number, { mirror, signal }: Archi
       timer.refresh()
       sizeBytes += chunk.length
       if (sizeBytes > bytesMax) {
-        const what = `the answer has more than ${sizeText(bytesMax)}, so it is another file`
+        const what = `the answer has more than ${sizeText(bytesMax)}, so it is not the expected file`
         throw new ZktuneError('DamagedFile', { where: url, what, mend: 'Check the address of the mirror.' })
       }
       chunks.push(chunk)
