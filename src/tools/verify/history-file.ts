@@ -75,7 +75,7 @@ export function readHistory(file: string): SavedHistory {
     throw new ZktuneError('BadConfigValue', {
       where: `--history ${file}`,
       what: `cannot read the file: ${explainSystemError(error).what}`,
-      mend: 'Name a file that zktune verify has written.',
+      mend: 'Specify a file that zktune verify has written.',
       cause: error,
     })
   }

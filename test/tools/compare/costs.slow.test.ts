@@ -67,7 +67,7 @@ test('says why a cost has no figure, and suggests no more pairs for it', async (
   const metrics = [comparedMetric('disk.space', 'test')]
   const result = await runCompare(request(ARMS, { metrics }), {}, servers().tryOnce)
   const text = compareText(result, STYLE)
-  expect(text).toContain('plain has no figure for disk space: it is never purged.')
+  expect(text).toContain('plain has no result for disk space: it is never purged.')
   expect(text).not.toContain('for a verdict')
 })
 

@@ -125,7 +125,10 @@ export function withoutOneLeader(servers: readonly SeenServer[]): readonly StopR
   }
   const leaders = servers.filter(({ role }) => role === 'leader').map(({ name }) => name)
   if (leaders.length === 1) return []
-  const what = leaders.length === 0 ? 'None of these servers is the leader.' : `Several servers are leaders: ${leaders.join(', ')}.`
+  const what =
+    leaders.length === 0
+      ? 'None of these servers is the leader.'
+      : `Several servers are leaders: ${leaders.join(', ')}.`
   return [{ kind: 'no-leader', text: `${what} Specify each server of one ensemble once.` }]
 }
 

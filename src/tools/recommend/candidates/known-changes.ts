@@ -352,7 +352,11 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     forFacts: {
       valuesFor: ({ hasTlsClients }) => (hasTlsClients ? { 'ssl.sslProvider': 'OPENSSL' } : null),
       review: ({ production }) =>
-        withLibrary(production, 'tcnative', 'Are the servers allowed to load a library from their temporary folder (no noexec)?'),
+        withLibrary(
+          production,
+          'tcnative',
+          'Are the servers allowed to load a library from their temporary folder (no noexec)?',
+        ),
     },
   },
   {

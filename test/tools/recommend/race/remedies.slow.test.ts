@@ -316,7 +316,7 @@ describe('the trials of remedies', () => {
 
   test.each([
     ['make reads slower without a verdict', [1, 30, 4], /read latency \d/],
-    ['lack a figure for the reads', [0.5, 0, 0.5], /no figure for the read latency/],
+    ['lack a result for the reads', [0.5, 0, 0.5], /no result for the read latency/],
   ])('need consent if they %s', async (_, readsMs, price) => {
     const found = await measured(slowInputs(SLOW_DISK), withReads(readsMs), ['recommended'])
     expect(found.edits).toEqual([])
