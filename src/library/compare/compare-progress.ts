@@ -8,7 +8,7 @@ import { findCost, metricWords } from '../../harness/measure/result/metric.ts'
 import { counted, percent } from '../../base/text/numbers.ts'
 import { valueText } from '../../report/compare/compare-figures.ts'
 import { costTrialOf } from '../../tools/compare/cost-trial.ts'
-import { INTERVAL_PAIRS_MAX } from '../../tools/compare/snapshot-interval.ts'
+import { areCyclesLong, INTERVAL_PAIRS_MAX } from '../../tools/compare/snapshot-interval.ts'
 import { isSize } from '../../tools/compare/compared-metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { TrialRecord, VoidReason } from '../../tools/compare/compare-result.ts'
@@ -160,7 +160,7 @@ export class CompareProgress {
     const sharesSnapshots =
       length.kind === 'decided' &&
       calculated.every(({ isOnlySnapshotInterval }) => isOnlySnapshotInterval === true) &&
-      trials.every(({ cycle }) => cycle?.isEstimate === true)
+      areCyclesLong(trials.flatMap(({ cycle }) => cycle ?? []))
     // The first pair has started the kept servers.
     const skipped = keepsEnsembles && block > 1 ? 1 : 0
     const pairMs = blocksMs(trials.filter((trial) => trial.block > skipped)) / (block - skipped)

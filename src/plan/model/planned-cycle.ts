@@ -12,6 +12,8 @@ import { plannedStorage } from './planned-storage.ts'
 
 /** A smaller snapshot is written within the usual tail of a synced write. */
 export const LARGE_SNAPSHOT_BYTES = 16 * MIB
+/** The settings that decide how often a server writes a snapshot. */
+export const INTERVAL_KEYS: readonly string[] = ['snapCount', 'snapSizeLimitInKb']
 /** Less time in snapshots cannot move the p99.9. */
 const SHARE_MIN = 0.001
 /** Apache ZooKeeper 3.9 under load, on two shared cores. */

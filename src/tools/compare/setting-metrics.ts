@@ -3,8 +3,7 @@ import type { SettingMetric } from '../../config/catalogue/knob-record.ts'
 import { findCost } from '../../harness/measure/result/metric.ts'
 import { armDifferences, survivedFailuresOf, type Arm } from './arm.ts'
 import { haveOtherJvms } from './resource-differences.ts'
-import { INTERVAL_KEYS } from './snapshot-interval.ts'
-import { hasLargeSnapshots } from '../../plan/model/planned-cycle.ts'
+import { hasLargeSnapshots, INTERVAL_KEYS } from '../../plan/model/planned-cycle.ts'
 
 /** The metrics of the settings that differ, as far as all configurations can have them. */
 export function settingMetrics(arms: readonly Arm[]): readonly SettingMetric[] {

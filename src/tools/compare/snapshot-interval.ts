@@ -5,7 +5,8 @@
 import type { PairedJudgement } from '../../base/stats/paired-verdict.ts'
 import { median } from '../../base/stats/quantile.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
-import { CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
+import { WHOLE_CYCLE_MAX_MS } from '../../harness/measure/costs/snapshot-cycle.ts'
+import { CYCLE_TAIL, type SnapshotCycle } from '../../harness/measure/costs/cost-metrics.ts'
 import { p99AtInterval } from '../../harness/measure/costs/cycle-latency.ts'
 import type { ComparedFigure, TrialRecord } from './compare-result.ts'
 
@@ -15,18 +16,17 @@ export interface IntervalEffect extends PairedJudgement, Pick<ComparedFigure, 's
   readonly values: readonly Estimate[]
 }
 
-export const INTERVAL_KEYS: readonly string[] = ['snapCount', 'snapSizeLimitInKb']
 /** If four trials show no clear effect, it is too small to be worth more of them. */
 export const INTERVAL_PAIRS_MAX = 2
 /** A stall of the machine can fall into the snapshots of one trial, so nearly all must agree. */
-const AGREEING_SHARE = 0.75
+const AGREEING = { least: 2, share: 0.75 }
 
 /**
  * The direction of the effect is certain, so it gets no test and no confidence interval. It gets a verdict if the trials agree that
  * it is large.
  *
  * @param paired the judgement from pairs, as for any other metric
- * @returns null unless both sides have estimates. Whole cycles were short enough for ordinary pairs
+ * @returns null if the cycles are short enough for ordinary pairs
  */
 export function intervalEffect(
   trials: readonly TrialRecord[],
@@ -39,16 +39,16 @@ export function intervalEffect(
     ),
   )
   const cycles = [...ofBaseline, ...ofOther]
-  if (paired.pairs === 0 || cycles.some(({ isEstimate }) => !isEstimate)) return null
+  if (paired.pairs === 0 || !areCyclesLong(cycles)) return null
   const intervalsMs = [ofBaseline, ofOther].map((own) => median(own.map(({ intervalMs }) => intervalMs)))
   const values = cycles.flatMap((cycle): readonly Estimate[] => {
     const [baselineUs = null, otherUs = null] = intervalsMs.map((intervalMs) => p99AtInterval(cycle, intervalMs))
     return baselineUs === null || otherUs === null ? [] : [[baselineUs, otherUs]]
   })
-  if (values.length < cycles.length) return null
+  if (values.length === 0) return null
   const ratios = values.map(([baselineUs, otherUs]) => otherUs / baselineUs)
   const ratio = median(values.map(([, otherUs]) => otherUs)) / median(values.map(([baselineUs]) => baselineUs))
-  const isLarge = values.filter(isLargeEffect).length >= AGREEING_SHARE * values.length
+  const isLarge = values.filter(isLargeEffect).length >= Math.max(AGREEING.least, AGREEING.share * values.length)
   const isSmall = ratios.every((each) => Math.abs(Math.log(each)) < Math.log1p(THRESHOLDS.minEffect))
   const direction = ratio < 1 ? 'better' : 'worse'
   const withoutEffect = isSmall && paired.pairs >= INTERVAL_PAIRS_MAX ? 'no-difference' : 'inconclusive'
@@ -62,11 +62,18 @@ export function intervalEffect(
     leaning: isSmall ? 'no-difference' : direction,
     morePairs: null,
     sharedSnapshots: {
-      count: cycles.reduce((sum, { snapshots = 0 }) => sum + snapshots, 0),
+      count: cycles.reduce((sum, { snapshots = 0, atOtherIntervals }) => sum + (atOtherIntervals ? snapshots : 0), 0),
       lowestRatio: Math.min(...ratios),
       highestRatio: Math.max(...ratios),
     },
   }
+}
+
+/** In a very short cycle the snapshots of the servers overlap, which weights cannot reproduce. */
+export function areCyclesLong(cycles: readonly SnapshotCycle[]): boolean {
+  return (
+    cycles.some(({ isEstimate }) => isEstimate) && cycles.every(({ intervalMs }) => intervalMs > WHOLE_CYCLE_MAX_MS)
+  )
 }
 
 function isLargeEffect(estimate: Estimate): boolean {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { judgeAlone } from '../../../src/base/stats/paired-verdict.ts'
+import type { SnapshotCycle } from '../../../src/harness/measure/costs/cost-metrics.ts'
 import { p99AtInterval } from '../../../src/harness/measure/costs/cycle-latency.ts'
 import type { TrialRecord } from '../../../src/tools/compare/compare-result.ts'
 import { intervalEffect } from '../../../src/tools/compare/snapshot-interval.ts'
@@ -59,14 +60,14 @@ test('stalls in the snapshots of every tenth trial give a false gain in at most 
   expect(verdicts.filter((verdict) => verdict === 'better').length / verdicts.length).toBeLessThanOrEqual(0.02)
 })
 
-test('a side with whole cycles leaves the verdict to ordinary pairs', () => {
-  const trials = [trial('A', 1, [600, 200], false), trial('B', 1, [600, 200])]
+test('two sides with whole cycles leave the verdict to ordinary pairs', () => {
+  const trials = [trial('A', 1, [600, 200], false), trial('B', 1, [600, 200], false)]
   const paired = judgeAlone({ pairs: [[0, 0]], kind: 'time', isHigherBetter: false })
   expect(intervalEffect(trials, ['A', 'B'], paired)).toBeNull()
 })
 
 test('an interval between two estimates gets a value between them, and one outside gets none', () => {
-  const { cycle } = trial('A', 1, [400, 100])
-  expect(p99AtInterval(cycle!, 50_000 * Math.sqrt(10))).toBeCloseTo(200_000)
-  expect(p99AtInterval(cycle!, 10_000)).toBeNull()
+  const cycle = trial('A', 1, [400, 100]).cycle as SnapshotCycle
+  expect(p99AtInterval(cycle, 50_000 * Math.sqrt(10))).toBeCloseTo(200_000)
+  expect(p99AtInterval(cycle, 10_000)).toBeNull()
 })

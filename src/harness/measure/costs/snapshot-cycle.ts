@@ -40,7 +40,11 @@ const BETWEEN_MS = 4_000
 /** A snapshot of the servers' own can fill that time, so it is repeated up to so often. */
 const BETWEEN_TRIES = 3
 /** Two cycles up to this length take no longer than the forced snapshots of an estimate. */
-const WHOLE_CYCLE_MAX_MS = 10_000
+export const WHOLE_CYCLE_MAX_MS = 10_000
+/** In a cycle of fewer snapshot times, a forced snapshot meets one of the servers' own. Two at once delay requests several times as long. */
+const SNAPSHOT_TIMES_LEAST = 20
+/** A server draws its limit from the upper half of `snapCount`, so its longest cycle is this multiple of the mean. */
+const LONGEST_CYCLE = 4 / 3
 /** From this use of the cores on, a snapshot has to share its core with the load. */
 const BUSY_CORES_SHARE = 0.75
 const INTERVAL_MS = 100
@@ -48,6 +52,8 @@ const INTERVAL_MS = 100
 const LEAD_MS = 300
 /** The requests that a snapshot has delayed are answered within this time after its end. */
 const TAIL_MS = 700
+/** On busy cores the backlog takes longer to drain. It must not count as the time between snapshots, which has a far higher weight. */
+const TAIL_SHARE = 0.25
 const INTERVAL_FACTORS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 1, 2, 3, 5, 10, 20, 50, 100]
 const REPORTED = ['p50', 'p99', 'p999'] as const
 
@@ -72,6 +78,8 @@ export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]
   const perSecond = (load.ratePerSecond * transactions) / Math.max(1, PhaseFigures.operationsIn(recording.phases))
   const intervalMs = snapshotIntervalMs(plan, perSecond)
   if (intervalMs <= WHOLE_CYCLE_MAX_MS) await recording.load(2 * Math.max(intervalMs, expectedSnapshotMs(plan)))
+  else if (intervalMs <= SNAPSHOT_TIMES_LEAST * expectedSnapshotMs(plan))
+    await recording.load(LONGEST_CYCLE * intervalMs)
   else for (const server of [leader, ...followers.slice(0, 1)]) await recording.forceSnapshot(server)
   for (let tries = 1; ; tries++) {
     signal.throwIfAborted()
@@ -79,6 +87,10 @@ export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]
     if (costs !== null) return costs
     await recording.load(BETWEEN_MS)
   }
+}
+
+function tailMsOf(snapshotMs: number): number {
+  return Math.max(TAIL_MS, TAIL_SHARE * snapshotMs)
 }
 
 function missing(problem: string): readonly CostResult[] {
@@ -134,7 +146,7 @@ class CycleRecording {
     const windows = snapshots.map(({ server, startMs, durationMs }): SnapshotWindow => ({
       role: server === this.#leader ? 'leader' : 'other',
       fromMs: startMs,
-      toMs: startMs + durationMs + TAIL_MS,
+      toMs: startMs + durationMs + tailMsOf(durationMs),
       isWhole: startMs >= this.#startMs && startMs + durationMs <= endMs,
     }))
     const durations = snapshots.filter((_, at) => windows[at]?.isWhole === true).map(({ durationMs }) => durationMs)
@@ -174,8 +186,9 @@ class CycleRecording {
       )
     const betweenMs = (1_000 * (latencies?.between.count ?? 0)) / load.ratePerSecond
     if (betweenMs < BETWEEN_MS / 2 && !isLastTry) return null
-    if (latencies === null) return missing('the servers were writing snapshots all the time')
-    return this.#results(latencies.ofCycle(requests), { ...cycle, isEstimate: true })
+    // Without any time between snapshots, the recording needs no weights.
+    const whole = latencies?.ofCycle(requests) ?? latencyWhere(this.phases, () => true)
+    return this.#results(whole, { ...cycle, isEstimate: true })
   }
 
   /** A percentile needs ten requests above it, which the weights of an estimate must not pretend. */
@@ -208,6 +221,9 @@ class CycleRecording {
       this.#forced.some(
         (other) => one.server === other.server && one.startMs < endOf(other) && other.startMs < endOf(one),
       )
-    return [...this.#forced, ...logged.filter((each) => endOf(each) + TAIL_MS >= this.#startMs && !isForced(each))]
+    return [
+      ...this.#forced,
+      ...logged.filter((each) => endOf(each) + tailMsOf(each.durationMs) >= this.#startMs && !isForced(each)),
+    ]
   }
 }

@@ -70,7 +70,9 @@ test('another collector gets no pairs if the pauses are too short to explain the
     const { recommendation } = await raced([], { costsOf: costsWith(600, longestPauseMs) }, LARGE)
     return recommendation.race.rows.find(({ candidate }) => candidate.name === 'zgc')
   }
-  expect(await rowWith(40)).toMatchObject({ pairs: [], candidate: { dismissal: expect.stringContaining('40 ms') } })
+  const short = await rowWith(40)
+  expect(short?.pairs).toEqual([])
+  expect(short?.candidate.dismissal).toContain('40 ms')
   expect((await rowWith(400))?.pairs).not.toEqual([])
 })
 
