@@ -170,7 +170,7 @@ describe('a difference that zktune cannot interpret', () => {
     const paths = sides.map(written)
     expect(await said('diff', ...paths)).toMatch(new RegExp(`not compared ${name} .*cannot be compared`))
     expect((await zktune('diff', ...paths, '--exit-code')).code).toBe(1)
-    expect(await said('compare', ...paths, '--print-config')).toContain(`lack the difference in ${name}`)
+    expect(await said('compare', ...paths, '--print-config')).toContain(`cannot reproduce the difference in ${name}`)
     expect(equalities(paths)).toEqual([])
   })
 

@@ -56,7 +56,7 @@ export function withUnreadDifferences(arms: readonly Arm[]): readonly Arm[] {
       // Two sides that both differ from the first can also differ from each other.
       value: `as in ${own.name}`,
       where: own.name,
-      what: `the test servers lack the difference in ${name}, because ${why}`,
+      what: `the test servers cannot reproduce the difference in ${name}, because ${why}`,
       mend: '',
     }))
     return { ...arm, plan: withGaps(arm.plan, gaps) }
