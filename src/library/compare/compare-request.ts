@@ -208,11 +208,12 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
     keepsEnsembles &&
     length.kind === 'decided' &&
     differingArms(arms).every(({ differences }) => differences.length === 0)
+  const measuredLength = isEqualAndSlow ? FEWEST_PAIRS : length
   return {
     arms: isAnswered ? arms.map(withCheckLoad) : arms,
     metrics: isAnswered ? metrics.filter(({ name }) => name !== CYCLE_TAIL) : metrics,
     calculated,
-    length: isNoise || isAnswered ? { kind: 'pairs', pairs: 1 } : isEqualAndSlow ? FEWEST_PAIRS : length,
+    length: isNoise || isAnswered ? { kind: 'pairs', pairs: 1 } : measuredLength,
     minEffect: readShare(flags.minEffect, problems),
     failover: flags.failover === true,
     hasCostTrials:

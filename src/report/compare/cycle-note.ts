@@ -1,6 +1,6 @@
 /** Explains the p99 with snapshots: how often each configuration writes one. */
 import { durationText } from '../../base/kernel/duration-text.ts'
-import { changeRange, counted } from '../../base/text/numbers.ts'
+import { changeRange, changeText, counted } from '../../base/text/numbers.ts'
 import { median } from '../../base/stats/quantile.ts'
 import { hasCostlySnapshots } from '../../plan/model/planned-cycle.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
@@ -49,6 +49,6 @@ function sharedText({ sharedSnapshots }: ComparedFigure): readonly string[] {
   const { count, lowestRatio: low, highestRatio: high } = sharedSnapshots
   return [
     `The two sides differ only in how often they write a snapshot, so zktune calculates both values from the same ${counted(count, 'measured snapshot')}.`,
-    `The single trials give a change of ${changeRange({ low, high })}.`,
+    `Calculated from each trial alone, the change is ${changeText(low) === changeText(high) ? changeText(low) : changeRange({ low, high })}.`,
   ]
 }

@@ -244,7 +244,7 @@ describe('an ensemble that is another', () => {
     expect(files.get('kubernetes/statefulset.yaml')).toContain('replicas: 5')
     const page = files.get('RECOMMENDATION.md')
     expect(page).toMatch(/^# .*\n\nMeasured on .*: 5 voters, workload write-heavy /)
-    expect(page).toMatch(/Lines: voters.*5/)
+    expect(page).toMatch(/Change: voters.*5/)
     expect(page).not.toContain('zktune compare start.cfg')
   })
 
@@ -370,7 +370,7 @@ test('a result from Apache ZooKeeper names joint effects, untested changes, the 
   ]
   const files = filesOf({ ...withRow(usual, ...rows), plan: { ...usual.plan, engine: 'apache' } })
   const page = files.get('RECOMMENDATION.md')
-  expect(page).toMatch(/\+30 % \(95 % interval \+20 % to \+40 %\).*\n\n- Lines: `nio.*`commitProcessor/)
+  expect(page).toMatch(/\+30 % \(95 % interval \+20 % to \+40 %\).*\n\n- Change: `nio.*`commitProcessor/)
   expect(page).toContain('| snapCount=300000 | not measured |')
   expect(page).toContain('The servers ran on 2 shared cores')
   expect(page).toMatch(/^zktune compare start\.cfg advice\/start\.cfg --engine apache .*--warmup steady --java-env$/m)

@@ -81,7 +81,7 @@ export function offerSections(
         titled(
           proposal.name,
           facts([
-            ['Lines', joined(proposal.fixes.map(lineOf))],
+            ['Change', joined(proposal.fixes.map(lineOf))],
             ['Why', isRemedy(proposal, recommendation) ? null : reasonWithEffect(proposal)],
             ...answer,
           ]),
@@ -122,7 +122,7 @@ function measuredChange(
     `${capitalisedLabel(candidate)}${awaitingConsent(recommendation).includes(proposal) ? ' (needs --accept)' : ''}`,
     pairsChart(row, gain, gainSentence(gain, row, recommendation)),
     facts([
-      ['Lines', [joined(lines.map(lineOf)), manual === undefined ? '' : `. Change them by hand: ${manual.why}.`]],
+      ['Change', [joined(lines.map(lineOf)), manual === undefined ? '' : `. Change them by hand: ${manual.why}.`]],
       ['Why', [candidate.why, candidate.answer ?? '', ...onApache].filter(Boolean).join(' ') || null],
       [
         remedy && serversOf(remedy.sources) === 'test servers' ? 'Test servers' : 'Your servers',

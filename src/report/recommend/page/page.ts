@@ -151,7 +151,9 @@ function rolloutSummary(recommendation: Recommendation, { rollout, changed, dest
     list(rollout.first),
     paragraph([rolloutLine(rollout), ...(stages.length === 0 ? [] : [usual]), ...limits].join(' ')),
     awaitingConsent(recommendation).length > 0
-      ? paragraph('zktune adds the remaining changes to the files and the checklist once you accept them.')
+      ? paragraph(
+          'A change that needs --accept is not yet in the files or the checklist. zktune adds it once you accept it.',
+        )
       : null,
     commandAfter(stages.length === 0 ? 'Checklist:' : 'Commands and checks for both:', checklistIn(destination.folder)),
   ]

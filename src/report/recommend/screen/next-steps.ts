@@ -80,7 +80,10 @@ export function nextSteps(
     trouble.some(isAcute) ? doctor : null,
     needsRepair ? repairStep(recommendation, next) : null,
     step('Secure the servers:', choice?.source === 'target' ? next.accept(choice.name) : null),
-    step('Accept them:', awaitingConsent(recommendation).length > 0 ? next.accept(ALL_RECOMMENDED) : null),
+    step(
+      'Accept the recommended changes:',
+      awaitingConsent(recommendation).length > 0 ? next.accept(ALL_RECOMMENDED) : null,
+    ),
     step('Rehearse:', isMeasured(recommendation) ? rehearseCommand(recommendation, folder) : null),
     checklist === null
       ? null
