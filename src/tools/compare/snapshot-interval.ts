@@ -12,7 +12,7 @@ import type { ComparedFigure, TrialRecord } from './compare-result.ts'
 
 type Estimate = readonly [baselineUs: number, otherUs: number]
 
-export interface IntervalEffect extends PairedJudgement, Pick<ComparedFigure, 'sharedSnapshots'> {
+interface IntervalEffect extends PairedJudgement, Pick<ComparedFigure, 'sharedSnapshots'> {
   readonly values: readonly Estimate[]
 }
 
