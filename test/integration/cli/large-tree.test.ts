@@ -34,10 +34,10 @@ test(
 )
 
 test.each([
-  ['bench', [cfg(20_000)]],
-  ['compare', [cfg(20_000), cfg(200_000)]],
-])('%s refuses a tree that does not fit the machine, and says how much fits', async (command, files) => {
-  const { code, stderr } = await zktune(command, ...files, '--tree', '9000000x500KiB')
+  ['bench', [20_000]],
+  ['compare', [20_000, 200_000]],
+])('%s refuses a tree that does not fit the machine, and says how much fits', async (command, snapCounts) => {
+  const { code, stderr } = await zktune(command, ...snapCounts.map(cfg), '--tree', '9000000x500KiB')
   expect(code).toBe(2)
   expect(stderr.replaceAll(/\s+/g, ' ')).toMatch(/--tree: .* too little .* 9,000,000 znodes.* at most [\d,]+ znodes/)
 })
