@@ -53,7 +53,7 @@ const UNSTEADY = resultWith([{ ...CAPACITY, steady: false, unsteadyBecause: 'it 
 test.each([
   ['a run', benchDocument(UNSTEADY), 'throughput or latency was unstable at full load'],
   ['a comparison', compareDocument(comparisonExample()), 'Snapshots were taken in 12 trials of new.cfg'],
-  ['a recommendation', RECOMMENDATION, 'Measured on the built-in engine, not on Apache'],
+  ['a recommendation', RECOMMENDATION, "Measured on zktune's built-in engine, not on Apache"],
   ['several runs', runsDocument([{ path: 'a|b', result: RESULT }]), 'the runs were measured at different times'],
 ])('the forms of %s have the same sentences', (_, document, caveat) => {
   const parts = markdownText(document)

@@ -102,13 +102,13 @@ function ofPurge({ key, to }: Edit, view: ServerView): readonly Clearance[] {
   return wishesOf(view)
     .filter((wish) => wish.key === RETAINED && (wish.value === null || Number(wish.value) > kept))
     .map(({ text }) =>
-      ask(`Your files ask for ${text}, but today's servers would keep ${kept} snapshots. May the purge start?`),
+      ask(`Your files ask for ${text}, but today's servers would keep ${kept} snapshots. Do you want to start the purge anyway?`),
     )
 }
 
 function ofStart(wish: Wish, edits: readonly Edit[]): Clearance {
   if (edits.some((edit) => edit.key === wish.key) || isOfDataOrMembers(wish)) return ask(lastRunQuestion(wish))
-  return ask(`The line ${wish.text} has no effect. May the server start without this protection?`)
+  return ask(`The line ${wish.text} has no effect. Do you want the server to start without this protection?`)
 }
 
 function valueAfter(key: string, edits: readonly Edit[], view: ServerView): string | null {

@@ -114,7 +114,7 @@ async function diffFiles(paths: readonly [string, string], flags: DiffFlags, she
     })
     const rollout = [
       needsNoPlan ? null : stagesDocument(plan),
-      canSave ? commandAfter('For a checklist:', save) : null,
+      canSave ? commandAfter('For a rollout checklist:', save) : null,
       checklist === null ? null : commandAfter('Checklist:', checklist),
     ]
     shell.print(

@@ -36,7 +36,7 @@ const OFFERS = {
   'fewer-kept-snapshots':
     'Returns autopurge.snapRetainCount to its default. The next purge deletes the older snapshots and logs.',
   'shorter-commit-log':
-    'Returns commitLogCount to its default. That saves heap, and a returning follower needs a full copy sooner.',
+    'Returns commitLogCount to its default. That saves heap, but a follower that reconnects is more likely to need a full snapshot.',
 }
 
 /** The keys that stand beside settings in a list of changes. */

@@ -42,7 +42,7 @@ export function headlineRows(result: BenchResult, machineNote: string | null): r
     { rank: 'requests', label: 'Requests', text: requestsText(result) },
     { rank: 'note', label: 'Mean write', text: writeText(result) },
     { rank: 'result', label: 'Bottleneck', text: bottleneck === undefined ? null : bottleneckText(bottleneck) },
-    { rank: 'result', label: 'State', text: stateText(plan) },
+    { rank: 'result', label: 'Test data', text: stateText(plan) },
     { rank: 'result', label: 'Copy', text: result.copy ? copyLine(result.copy) : null },
     {
       rank: 'note',
@@ -77,10 +77,11 @@ export function throughputParts(result: BenchResult): { readonly value: string; 
   }
 }
 
-/** `512,000 in 20 s, none failed`, over the measured phases. */
+/** `512,000 at 4 load levels in 20 s after warm-up, none failed`, over the measured phases. */
 function requestsText(result: BenchResult): string {
   const failed = failedCount(result)
   const sent = result.phases.reduce((sum, { operations }) => sum + operations, failed)
   const ms = result.phases.reduce((sum, phase) => sum + 1_000 * phase.seconds, 0)
-  return `${grouped(sent)} in ${seconds(ms)} s, ${failed === 0 ? 'none' : grouped(failed)} failed`
+  const levels = result.phases.length > 1 ? ` at ${result.phases.length} load levels` : ''
+  return `${grouped(sent)}${levels} in ${seconds(ms)} s after warm-up, ${failed === 0 ? 'none' : grouped(failed)} failed`
 }

@@ -28,6 +28,7 @@ import { unappliedText } from '../config/gap-text.ts'
 const LINES_MAX = 24
 const COLUMNS_MAX = 80
 const LABEL_WIDTH = 12
+const BUILTIN = 'built-in engine'
 /** Fewer bars show no plateau. */
 const BAR_COUNTS: readonly number[] = [Infinity, 4, 3]
 
@@ -46,7 +47,7 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   const end = [faultTable(result, false), thresholds, group(details, nextStep(result, hasApache))]
   // Every point of a sweep stays, however long the summary gets.
   const steps = scalingChart(result)
-  const textWith = (bars: Document, count: number, emptyText = ''): string => {
+  const textWith = (bars: Document, count: number, emptyText = '', head = title): string => {
     const unapplied = unappliedText(result.plan, causes.slice(count))
     const more =
       count === causes.length
@@ -57,7 +58,7 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
           )
     return terminalText(
       [
-        title,
+        head,
         steps,
         latencies,
         bars,
@@ -82,7 +83,8 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
     ...causes.map((_, cut) => textWith(null, causes.length - cut)),
   ]
   // A harmful value explains the figures, so its warning stays.
-  return texts.find(fits) ?? textWith(null, Number(result.plan.remarks.some(({ isHarmful }) => isHarmful)))
+  const harmfulCount = Number(result.plan.remarks.some(({ isHarmful }) => isHarmful))
+  return texts.find(fits) ?? textWith(null, harmfulCount, '', titleOf(withMeansOfRuns(result), titleText(result)))
 }
 
 /** `--quiet`: results, warnings and thresholds only. Ends with a newline. */
@@ -109,20 +111,24 @@ export function summaryParts(
   const rows = headlineRows(result, machineNote)
   const tiled = rows.filter(({ rank }) => rank === 'throughput' || rank === 'requests')
   return {
-    title: {
-      kind: 'title',
-      subject: titleText(result),
-      answer: benchAnswer(result, subjectText(result)),
-      engine: engineText(result.plan, result.boots),
-      about: [dateText(result.startedAt)],
-      version: result.environment.zktune,
-    },
+    title: titleOf(result, withEngineExplained(titleText(result))),
     headline: group(tiles(benchTiles(result), factsOf(tiled)), factsOf(rows.filter((row) => !tiled.includes(row)))),
     latencies: [latencyTable(result), cycleParagraph(result)],
     rows,
     costs: costFacts(result),
     causes,
     thresholds: thresholdList(result.thresholds, result.boots.length),
+  }
+}
+
+function titleOf(result: BenchResult, subject: string): Document {
+  return {
+    kind: 'title',
+    subject,
+    answer: benchAnswer(result, subjectText(result)),
+    engine: engineText(result.plan, result.boots),
+    about: [dateText(result.startedAt)],
+    version: result.environment.zktune,
   }
 }
 
@@ -140,11 +146,11 @@ export function nextStep(result: BenchResult, hasApache = false): Document {
 /** `zoo.cfg: 3 servers, built-in engine, workload mixed` */
 export function titleText({ plan, boots }: BenchResult): string {
   const size = counted(boots[0]?.servers.length ?? plan.voters + plan.observers, 'server')
-  return `${configurationText({ plan })}: ${[size, engineText(plan, boots), requestsText(plan)].join(' · ')}`
+  return `${configurationText({ plan })}: ${[size, engineText(plan, boots), mixText(plan)].join(' · ')}`
 }
 
 /** The name of the default workload says nothing, so it reads `50 % reads, 50 % writes of 1 KiB`. */
-function requestsText(plan: RunPlan): string {
+export function mixText(plan: RunPlan): string {
   const { name, file, mix, shape, valueSizeBytes } = plan.workload
   const { get = 0, set = 0, ...others } = mix
   const isPlain =
@@ -168,6 +174,11 @@ export function subjectText({ plan }: Pick<BenchResult, 'plan'>): string {
   return plan.remote?.connect ?? namedBy(plan).config ?? plan.profiles.cluster
 }
 
+/** The subject of a screen says what the built-in engine is, so that its other lines do not have to. */
+export function withEngineExplained(subject: string): string {
+  return subject.replace(BUILTIN, `${BUILTIN} (zktune's server, not Apache)`)
+}
+
 /** Each engine and release among the sides of a comparison. */
 export function enginesText(sides: readonly ({ readonly plan: RunPlan } & Pick<BootResult, 'software'>)[]): string {
   const measured = sides.filter(({ software }) => software.length > 0)
@@ -178,7 +189,7 @@ export function enginesText(sides: readonly ({ readonly plan: RunPlan } & Pick<B
 
 /** `built-in engine`, `Apache ZooKeeper 3.8.0` */
 export function engineText({ engine }: RunPlan, boots: readonly Pick<BootResult, 'software'>[]): string {
-  if (engine === 'builtin') return 'built-in engine'
+  if (engine === 'builtin') return BUILTIN
   const zookeeper = boots[0]?.software.find(({ name }) => name.includes('ZooKeeper'))
   const [other] = engine === 'remote' && zookeeper === undefined ? (boots[0]?.software ?? []) : []
   if (other !== undefined) return `running ${other.name} ${other.version}`.trim()

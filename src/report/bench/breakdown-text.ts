@@ -3,7 +3,7 @@ import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import { msText, serverTimes, stageChart, stagesText } from '../config/latency/stage-text.ts'
 import type { Document } from '../document/document.ts'
 
-/** `17 ms in the servers: log wait 15, sync 0.6`; null without counted writes. */
+/** `17 ms in the servers: queue before fsync 15, fsync 0.6`; null without counted writes. */
 export function writeText({ breakdown }: BenchResult): string | null {
   if (!breakdown?.write) return null
   const stages = stagesText(breakdown.write)

@@ -11,7 +11,7 @@ import {
   type CopyPart,
   type CopyTime,
 } from '../../plan/workload/load/copy-check.ts'
-import { msText, STAGE_LABELS } from '../config/latency/stage-text.ts'
+import { msText, STAGE_WORDS } from '../config/latency/stage-text.ts'
 import { list, right, table, titled, type Document } from '../document/document.ts'
 import { strong } from '../document/text.ts'
 
@@ -61,14 +61,14 @@ export function copyLine(check: CopyCheck): string {
 function otherSpeedText({ stages }: CopyCheck): string | null {
   if (stages === undefined || stages.stage === null) return null
   const both = insteadOf(msText(timeIn(stages.copy)), msText(timeIn(stages.production)))
-  return `is ${stages.verdict} (a write takes ${both}, mainly because of the stage "${STAGE_LABELS[stages.stage]}")`
+  return `is ${stages.verdict} (a write takes ${both}, mainly because of the stage "${STAGE_WORDS[stages.stage]}")`
 }
 
 function stageRows(check: CopyCheck): readonly string[][] {
   if (check.stages === undefined) return []
   const { production, copy, verdict, stage } = check.stages
   return STAGES.map((each) => [
-    `write: ${STAGE_LABELS[each]}`,
+    `write: ${STAGE_WORDS[each]}`,
     ...[production, ...(isScaled(check) ? [production] : []), copy].map((times) => msText(times[each])),
     '',
     each === stage ? verdict : '',

@@ -82,7 +82,7 @@ function logText({ metric, log }: CostResult): string {
 
 /** `522 MiB`; `~1.3 GiB` when extrapolated, and `>4.2 s` for a lower bound. */
 export function costText({ value, unit, scaled, isUnlimited }: CostResult): string {
-  if (value === null) return isUnlimited ? 'no limit' : '-'
+  if (value === null) return isUnlimited ? 'fills up' : '-'
   const mark = scaled === undefined ? '' : { extrapolated: '~', 'lower-bound': '>' }[scaled]
   return `${mark}${metricText(value, unit)}`
 }
@@ -96,7 +96,7 @@ export function costNotes(costs: readonly CostResult[], isBuiltin: boolean): rea
       ? ['--from reads your timeouts from cons or the AdminServer']
       : []),
     ...(costs.some(({ scaled }) => scaled !== undefined)
-      ? ['~ extrapolated to the full state; > measured with a part of it']
+      ? ['~ extrapolated to the full amount of data; > measured with a part of it']
       : []),
     ...(isBuiltin ? ['costs of the built-in engine; for those of Apache, use --engine apache'] : []),
   ]

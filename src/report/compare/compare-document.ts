@@ -54,7 +54,7 @@ import { sweepDocument } from './sweep/sweep-document.ts'
 import { stageChanges } from './stage-changes.ts'
 import { ratioAxis } from '../document/axis.ts'
 import { copyCaveat, copyLine, copyTable } from '../bench/copy-text.ts'
-import { enginesText, engineText } from '../bench/bench-summary.ts'
+import { enginesText, engineText, mixText, withEngineExplained } from '../bench/bench-summary.ts'
 import { drawnInterval, type DrawnInterval } from '../document/chart.ts'
 import {
   chart,
@@ -103,7 +103,7 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
     {
       kind: 'title',
       engine: enginesText(result.arms),
-      subject: subjectOf(result),
+      subject: withEngineExplained(subjectOf(result)),
       answer: leading === undefined ? 'Nothing was compared' : answerOf(result, leading),
       headline: leading && headlineOf(result, leading),
       about: [dateText(result.startedAt)],
@@ -169,7 +169,7 @@ export function planDifferences(arms: readonly Named[], differing: readonly Diff
   return differing.map((each) => differences(arms, each))
 }
 
-/** `Comparison of old.cfg and new.cfg · built-in engine · workload mixed` */
+/** `Comparison of old.cfg and new.cfg · built-in engine · 50 % reads, 50 % writes of 1 KiB` */
 function subjectOf(result: CompareResult): string {
   const { arms } = result
   const [first, ...others] = arms
@@ -177,10 +177,12 @@ function subjectOf(result: CompareResult): string {
   const isOneRelease = arms.every(({ plan }) => plan.apache?.version === first?.plan.apache?.version)
   const plans = arms.map(({ plan }) => plan)
   const loads = [...new Set(plans.map(workloadText))]
+  const mixes = [...new Set(plans.map(mixText))]
+  const load = mixes.length === 1 ? mixes : loads
   const how = [
     ...commonProfilesText(plans, first?.name),
     ...(first === undefined ? [] : [isOneRelease ? enginesText(arms) : engineText(first.plan, [])]),
-    ...(loads.length === 1 ? loads : ['different loads']),
+    ...(loads.length === 1 ? load : ['different loads']),
   ]
   return [`Comparison of ${baselineName(result)} ${others.length > 1 ? 'with' : 'and'} ${names}`, ...how].join(' · ')
 }

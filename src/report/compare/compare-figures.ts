@@ -22,6 +22,7 @@ import { metricText } from '../../harness/measure/result/metric.ts'
 const APART_SHARE = 0.05
 /** At a higher share of its throughput, requests mostly wait in a queue. */
 const OVERLOAD_SHARE = 0.9
+const PAIR_MEANING = 'A pair tests each configuration once.'
 
 export const UNCLEAR = 'unclear'
 
@@ -144,8 +145,8 @@ export function designLines(result: CompareResult, isBrief = false): readonly st
   const isSliced = result.trials.at(-1)?.sliceMs !== undefined
   return [
     isBrief
-      ? `Measured in ${pairs}.`
-      : `Measured in ${pairs} of ${isRunning(result) ? 'periods' : 'fresh ensembles'}${jvms} in ${isSliced ? 'alternating slices' : 'random order'}${until}; it took ${took}.`,
+      ? `Measured in ${pairs} of trials. ${PAIR_MEANING}`
+      : `Measured in ${pairs} of ${isRunning(result) ? 'periods' : 'fresh ensembles'}${jvms} in ${isSliced ? 'alternating slices' : 'random order'}${until}; it took ${took}. ${PAIR_MEANING}`,
     ...rateLines(result, isBrief),
     ...requestLines(result),
     ...remoteLines(result),

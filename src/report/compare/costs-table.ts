@@ -37,7 +37,7 @@ export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | '
   })
   const names = [armName(arms, first.arm), ...others.flatMap(({ arm }) => [armName(arms, arm), 'change'])]
   return group(
-    rows.length === 0 ? null : table(['costs in one trial', ...right(...names)], rows),
+    rows.length === 0 ? null : table(['costs (measured once)', ...right(...names)], rows),
     list([...problems, ...conditions(all, arms), ...costNotes(all, arms[0]?.plan.engine === 'builtin')], 2),
   )
 }
@@ -49,7 +49,8 @@ function conditions(costs: readonly CostResult[], arms: CompareResult['arms']): 
   const isGenerated =
     isCompressed && hasGeneratedData({ arms }) && measured.some(({ metric }) => metric === 'snapshot.size')
   return [
-    ...(rate === null ? [] : [`the use of the disk is calculated for ${rateText(rate)}`]),
+    ...(rate === null ? [] : [`disk usage is calculated for a constant load of ${rateText(rate)}`]),
+    ...(costs.some(({ isUnlimited }) => isUnlimited) ? ['the disk fills up without autopurge, because no snapshot or log is deleted'] : []),
     ...(isGenerated ? ['the compressed data is generated; --from with a data folder uses yours'] : []),
   ]
 }

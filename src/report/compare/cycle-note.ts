@@ -37,7 +37,8 @@ export function cycleNote({ arms, trials, comparisons }: CompareResult): Documen
     measured.some(({ isOfProduction }) => isOfProduction === true)
       ? 'That is the time of the longest snapshot in production.'
       : '',
-    measured.some(({ isEstimate }) => isEstimate) ? 'The p99 with snapshots is an estimate for a whole cycle.' : '',
+    `The p99 with snapshots ${measured.some(({ isEstimate }) => isEstimate) ? 'is an estimate for' : 'covers'} a whole cycle, from one snapshot to the next.`,
+    'The other latencies cover only a short period, which can miss the snapshots.',
     ...comparisons.flatMap(({ figures }) => figures.flatMap(sharedText)),
     sharedMachineText(first.plan, measured),
   ]
@@ -48,7 +49,7 @@ function sharedText({ sharedSnapshots }: ComparedFigure): readonly string[] {
   if (sharedSnapshots === undefined) return []
   const { count, lowestRatio: low, highestRatio: high } = sharedSnapshots
   return [
-    `The two sides differ only in how often they write a snapshot, so zktune calculates both values from the same ${counted(count, 'measured snapshot')}.`,
+    `The two configurations differ only in how often they write a snapshot, so zktune calculates both values from the same ${counted(count, 'measured snapshot')}.`,
     `Calculated from each trial alone, the change is ${changeText(low) === changeText(high) ? changeText(low) : changeRange({ low, high })}.`,
   ]
 }

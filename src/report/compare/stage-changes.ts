@@ -1,7 +1,7 @@
 import { insteadOf } from '../../base/text/numbers.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { ArmComparison, ComparedStages, CompareResult } from '../../tools/compare/compare-result.ts'
-import { msText, STAGE_LABELS, stageChart } from '../config/latency/stage-text.ts'
+import { msText, STAGE_WORDS, stageChart } from '../config/latency/stage-text.ts'
 import { inDepth, paragraph, type Document } from '../document/document.ts'
 import { baselineName } from './compare-figures.ts'
 
@@ -17,7 +17,7 @@ export function stageChanges(result: CompareResult, { arm, stages }: ArmComparis
 function changesText({ baseline, value, changed }: ComparedStages): string {
   const changes = changed.map(
     (stage) =>
-      `${STAGE_LABELS[stage]} ${insteadOf(msText(value.stagesMs?.[stage] ?? 0), msText(baseline.stagesMs?.[stage] ?? 0))}`,
+      `${STAGE_WORDS[stage]} ${insteadOf(msText(value.stagesMs?.[stage] ?? 0), msText(baseline.stagesMs?.[stage] ?? 0))}`,
   )
   return changes.length === 0 ? '' : `These stages of a write changed: ${changes.join(', ')}.`
 }

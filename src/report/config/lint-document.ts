@@ -74,7 +74,7 @@ function exitText(findings: readonly LintFinding[], { failing = [] }: LintedFile
   const [worst, ...others] = findings.filter(({ severity }) => failing.includes(severity)).toSorted(byHarm)
   if (worst === undefined) return ''
   const kind = isHardening(worst) ? 'hardening advice' : worst.severity
-  return `Exit code 1 because of the ${kind} ${worst.rule}${others.length === 0 ? '' : ` and ${others.length} more`}.`
+  return `Exit code 1 because of the ${kind} ${worst.rule}${others.length === 0 ? '' : ` and ${counted(others.length, 'more finding')}`}.`
 }
 
 function headline(finding: LintFinding): Text {

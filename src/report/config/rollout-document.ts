@@ -8,7 +8,7 @@ import type { UndoLimit } from '../../config/catalogue/rollout-steps.ts'
  *
  * @param lead the words before the reason
  */
-export function rolloutDocument(rollout: Rollout | undefined, lead = 'Needs steps'): Document {
+export function rolloutDocument(rollout: Rollout | undefined, lead = 'Caution'): Document {
   if (rollout === undefined || (rollout.kind === 'rolling' && rollout.undo === undefined)) return null
   return [
     rollout.kind === 'steps' ? [paragraph(`${lead}: ${rollout.why}`), numbered(rollout.steps)] : null,
@@ -42,5 +42,5 @@ export function fixParagraph(mend: string, rollout: Rollout | undefined): string
   const rollback = rollout?.undo === undefined ? [] : [rollbackText(rollout.undo)]
   if (rollout?.kind !== 'steps') return [mend, ...rollback].join(' ')
   const numberedSteps = rollout.steps.map((step, index) => `(${index + 1}) ${step}`)
-  return [mend, `Needs steps: ${rollout.why}`, ...numberedSteps, ...rollback].join(' ')
+  return [mend, `Caution: ${rollout.why}`, ...numberedSteps, ...rollback].join(' ')
 }

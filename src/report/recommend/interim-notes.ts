@@ -8,13 +8,13 @@ import { costsText, figureText } from '../../tools/recommend/race/row-text.ts'
 import { gainIn, type RaceRow } from '../../tools/recommend/race/row.ts'
 import { intervalText, sideTexts } from '../compare/compare-figures.ts'
 import { slowAnswer } from '../config/latency/latency-document.ts'
-import { msText, STAGE_LABELS } from '../config/latency/stage-text.ts'
+import { msText, STAGE_WORDS } from '../config/latency/stage-text.ts'
 
 export function breakdownNotes(latency: ExplainedLatency | null | undefined): readonly string[] {
   const answer = slowAnswer(latency)
   const stagesMs = latency?.write?.stagesMs ?? null
   const stages = STAGES.flatMap((stage) =>
-    stagesMs !== null && stagesMs[stage] >= 0.1 ? `${STAGE_LABELS[stage]} ${msText(stagesMs[stage])}` : [],
+    stagesMs !== null && stagesMs[stage] >= 0.1 ? `${STAGE_WORDS[stage]} ${msText(stagesMs[stage])}` : [],
   )
   return [
     ...(answer === null ? [] : [`${answer}.`]),

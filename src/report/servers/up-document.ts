@@ -72,7 +72,7 @@ export function upDocument(up: UpFacts): Document {
       line(`${counted(up.servers.length, 'server')} ready, startup took ${grouped(up.bootMs)} ms.`),
       up.links === null ? null : line(`Simulated network between servers: ${up.links}.`),
       up.hardware ? paragraph(`Hardware: ${up.hardware}.`) : null,
-      up.state ? paragraph(`State: ${up.state}.`) : null,
+      up.state ? paragraph(`Test data: ${up.state}.`) : null,
     ),
     table(
       [...right('server'), ...(isOnHosts ? ['host'] : []), 'role', ...right('pid', 'client port')],

@@ -19,6 +19,7 @@ import {
   type Document,
   type Tile,
 } from '../document/document.ts'
+import { withEngineExplained } from '../bench/bench-summary.ts'
 import { marked } from '../document/text.ts'
 import { rehearsalDocument, rehearsalHeadline } from './rehearsal-document.ts'
 import { fullLoadPart, staleSentence } from './full-load-text.ts'
@@ -74,7 +75,7 @@ export function verifyDocument(result: VerifyResult): Document {
     result.hardware === undefined ? null : paragraph(`Hardware: ${result.hardware}.`),
     result.state === undefined
       ? null
-      : paragraph(`State: ${result.state}. The checks cover only the znodes of the run.`),
+      : paragraph(`Test data: ${result.state}. The checks cover only the znodes of the run.`),
     rehearsal === undefined ? null : rehearsalDocument(rehearsal, result),
     partial ? paragraph(marked('alert', 'Interrupted: the result covers only the first part of the run.')) : null,
     promiseTable(result),
@@ -147,7 +148,7 @@ function verifyTiles({ promises, ignored, operations, faults, durationMs, rehear
 }
 
 function runLine({ engine, software, servers, operations, durationMs, seed }: VerifyResult): string {
-  const name = engine === 'builtin' ? 'built-in engine' : (software[0] ?? engine)
+  const name = engine === 'builtin' ? withEngineExplained('built-in engine') : (software[0] ?? engine)
   const count = grouped(operationCount(operations))
   const parts = [
     counted(servers, 'server'),

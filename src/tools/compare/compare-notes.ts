@@ -108,7 +108,7 @@ function sessionNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): rea
 /** The state of the servers. All configurations have the same. */
 function stateNotes([first]: readonly Arm[]): readonly CompareNote[] {
   const text = first === undefined ? null : stateText(first.plan)
-  return text === null ? [] : [{ kind: 'state', text: `State: ${text}.` }]
+  return text === null ? [] : [{ kind: 'state', text: `The test servers started with ${text}.` }]
 }
 
 function sameNotes(arms: readonly Arm[]): readonly CompareNote[] {

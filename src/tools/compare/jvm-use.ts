@@ -5,7 +5,7 @@ import type { CompareNote } from './compare-result.ts'
 
 /** Which processes have run the trials of a comparison. */
 const KEPT_ENSEMBLES =
-  'Each side kept its servers running for all pairs. Two equal ensembles can differ by chance for as long as they run, so the intervals are wider. Fix: confirm a small difference with --fresh-jvm.'
+  'Each configuration kept its servers running for all its trials. Even two identical ensembles can differ by chance, so the intervals are wider. Fix: confirm a small difference with --fresh-jvm, which starts new servers for each trial.'
 
 export class JvmUse {
   /** By the label of a configuration, one entry for each server of each trial. */

@@ -37,7 +37,7 @@ export function openFilesAdvice(input: AdviceInput): Advice | null {
     key: FILES,
     today: provision.values[FILES],
     calculated,
-    why: `A server has about ${grouped(files)} open, one for each connection and its own. A high limit costs nothing.`,
+    why: `A server keeps about ${grouped(files)} files open: one for each connection, plus its own files. A high limit costs nothing.`,
     restsOn: periodsOf(production, [...CLIENT_FACTS, 'openFiles']),
   } as const
   const isTooSmall = isExceeded(FILES, production, provision)
@@ -59,7 +59,7 @@ export function addressLimitAdvice(input: AdviceInput): Advice | null {
     key,
     today: todayOf(input.today, key),
     calculated,
-    why: `The limit counts the connections of one address. If all clients share one, as behind NAT, a server gets ${grouped(clients)} from it, and twice as many while they reconnect. A higher limit stops a client that leaks connections later.`,
+    why: `The limit counts the connections of one address. If all clients share one, as behind NAT, a server gets ${grouped(clients)} from it, and twice as many while they reconnect. With a higher limit, a client that leaks connections is stopped later.`,
     restsOn: periodsOf(production, CLIENT_FACTS),
   } as const
   if (limit === null) return { size: { ...size, verdict: 'unknown' } }

@@ -61,9 +61,9 @@ test('raises a heap of 128 MiB for a tree of 123 MiB, in the file that sets it',
   const { read, ...answer } = await quick(files, 'zoo.cfg --from mntr.txt')
   expect(read('changes.diff')).toContain('-SERVER_JVMFLAGS="-Xmx128m"\n+SERVER_JVMFLAGS="-Xmx768m"')
   expect(read('RECOMMENDATION.md')).toMatch(
-    /shows no peak[^]*calculated, not measured[^]*Based on one reading from your servers: heap/,
+    /shows no peak[^]*calculated, not measured[^]*These sizes are based on one reading from your servers: heap/,
   )
-  expect(read('RECOMMENDATION.md')).toContain('Sized for 250,000 znodes, 41 MiB.')
+  expect(read('RECOMMENDATION.md')).toContain('Sized for 250,000 znodes, 41 MiB of data.')
   expect(answer.room.today[0]).toMatchObject({ key: 'jvm.heapMiB', factor: expect.closeTo(0.5, 1) as number })
   expect(faultsOf(answer, 'QuickRecommendation')).toEqual([])
 })

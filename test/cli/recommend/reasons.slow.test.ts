@@ -34,17 +34,17 @@ test.each([
   [[], 'Turn on autopurge in zoo.cfg: old snapshots will fill the disk'],
   [
     ['maxClientCnxn=300'],
-    'Turn on autopurge: old snapshots will fill the disk. Make 1 more change to zoo.cfg (needs --accept)',
+    'Turn on autopurge: old snapshots will fill the disk. Also replace maxClientCnxn with maxClientCnxns in zoo.cfg (written only with --accept)',
   ],
   [
     [PURGE, 'maxClientCnxn=300'],
-    'Replace maxClientCnxn with maxClientCnxns in zoo.cfg (needs --accept): ZooKeeper ignores a setting that it does not know',
+    'Replace maxClientCnxn with maxClientCnxns in zoo.cfg (written only with --accept): ZooKeeper ignores a setting that it does not know',
   ],
   [
     ['forceSync=no'],
-    'This configuration can lose data. Remove forceSync (needs --accept): a power failure can lose acknowledged writes. Make 1 more change to zoo.cfg. Old snapshots pile up on the disk',
+    'This configuration can lose data. Remove forceSync (written only with --accept): a power failure can lose acknowledged writes. Also turn on autopurge in zoo.cfg. Old snapshots pile up on the disk',
   ],
-])('the headline for %j has the most important change with its reason, and counts the others', async (lines, title) => {
+])('the headline for %j has the most important change with its reason, and then the others', async (lines, title) => {
   expect((await pageFor('zoo.cfg', [...ENSEMBLE, ...lines])).split('\n')[0]).toBe(`# ${title}`)
 })
 

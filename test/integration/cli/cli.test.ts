@@ -49,7 +49,7 @@ describe('zktune bench', () => {
     const run = zktune('bench --profile small-cluster --duration 1s --warmup 300ms')
     expect(await run.ended).toBe(0)
     expect(run.stdout).toMatch(
-      /^small-cluster handles [^]*\nsmall-cluster: 3 servers .*\n\nat [\d,]+ ops\/s.* p50 .*\n.*\nread .*\nwrite /,
+      /^small-cluster handles [^]*\nsmall-cluster: 3 servers .*\n.*\n\nat [\d,]+ ops\/s.* p50 .*\n.*\nread .*\nwrite /,
     )
     expect(run.stdout).toMatch(/\nNext: zktune bench .*\n$/)
     expect(run.stdout.split('\n').length).toBeLessThanOrEqual(25)

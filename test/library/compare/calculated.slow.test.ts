@@ -73,7 +73,7 @@ test('names each difference with its effect before the first trial', async () =>
 
 test('fits two ordinary files on one screen, and has the rest with --verbose', async () => {
   const { result, screen, text } = await compared({}, TUNED)
-  expect(screen.trimEnd().split('\n').length, screen).toBeLessThanOrEqual(36)
+  expect(screen.trimEnd().split('\n').length, screen).toBeLessThanOrEqual(38)
   expect(text).toMatch(
     /^With new.cfg, the change in throughput .*\. new.cfg purges .* But it tolerates only shorter pauses.* Differences .* median .* Next/,
   )

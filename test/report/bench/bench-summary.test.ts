@@ -31,14 +31,15 @@ describe('the summary of a bench', () => {
     expect(summaryOf(RESULT)).toMatchInlineSnapshot(`
       "small-cluster handles 123,000 ops/s with 256 requests in flight. At
       86,400 ops/s, a write takes 0.21 ms.
-      small-cluster: 3 servers · built-in engine · 90 % reads, 10 % writes of 1 MiB
+      small-cluster: 3 servers · built-in engine (zktune's server, not Apache) · 90 %
+      reads, 10 % writes of 1 MiB
 
       at 86,400 ops/s       p50      p99       max
       ────────────────────────────────────────────
       read             0.213 ms  12.4 ms  1,230 ms
       write            0.213 ms  12.4 ms  1,230 ms
 
-      Requests    2,469,134 in 12.0 s, none failed
+      Requests    2,469,134 at 2 load levels in 12.0 s after warm-up, none failed
       Precision   single run, no confidence interval; use --repeat 5
       The test ensemble was almost empty. Use --tree or --from to test at your size.
 

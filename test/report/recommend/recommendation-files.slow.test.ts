@@ -162,7 +162,7 @@ test('a change measured on the built-in engine says how its effect differs on Ap
 test('the page has changes, rejected changes, capacity and risks', () => {
   const page = filesOf(recommendationWith()).get('RECOMMENDATION.md') ?? ''
   expect(page).toMatch(
-    /^# Turn on autopurge: old snapshots will fill the disk\. Make 1 more change to start.cfg\. With all changes: throughput 9,000 instead of 6,000/,
+    /^# Turn on autopurge: old snapshots will fill the disk\. Also .+ start.cfg\. With all changes: throughput 9,000 instead of 6,000/,
   )
   expect(page).toContain('Gain: throughput +50 % (95 % interval +30 % to +70 %)')
   expect(page).toContain('`maxBatchSize=900` (was 20)')

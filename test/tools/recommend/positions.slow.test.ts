@@ -250,7 +250,7 @@ describe('snapCount', () => {
 
 test('trials on the built-in engine leave the disk to the formulas for Apache, and mark their own figures', async () => {
   const { screen, recommendation } = await adviceFor({ figures: BUSY, isBuiltin: true })
-  expect(screen).toMatch(/^disk space +no limit +\S+ GiB +calculated$/m)
+  expect(screen).toMatch(/^disk space +fills up +\S+ GiB +calculated$/m)
   expect(screen).toMatch(/^throughput in use .*built-in engine$/m)
   const measured = recommendation.outlook?.figures.filter(({ basis }) => basis === 'measured') ?? []
   expect(measured.map(({ metric }) => metric)).toContain('restart.withData')

@@ -96,7 +96,7 @@ export const REQUESTS_SETTINGS = knobRecords([
     builtin: honoured('sets how many transactions one fsync of the log can include; 0 means no limit'),
     directions: {
       higher: 'more writes can share an fsync',
-      lower: 'fewer writes share an fsync, so load needs more of them',
+      lower: 'fewer writes share an fsync, so the same load needs more fsyncs',
       isLimit: true,
     },
     rollout: rolling,

@@ -160,7 +160,7 @@ export const SNAPSHOT_SETTINGS = knobRecords([
         kind: 'recovery',
         of: 'a lower value',
         when: lowered,
-        text: 'A returning follower needs the log or a full copy sooner.',
+        text: 'A follower that reconnects is more likely to need the log files or a full snapshot.',
       },
     ],
     rollout: rolling,

@@ -1,5 +1,4 @@
 /** `bench --sweep`: the shape, the chart, every point, and how they were measured. */
-import { workloadText } from '../../config/plan-document.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { coresText, counted, dateText, changeRange, rateText } from '../../../base/text/numbers.ts'
 import { isBlind } from '../../../tools/compare/arm.ts'
@@ -13,7 +12,7 @@ import { GATE_PERCENT } from '../../../plan/model/phase-name.ts'
 import { missedRateText } from '../../../harness/measure/result/missed-rate.ts'
 import { hasPassed } from '../../../tools/compare/sweep/limit-cause.ts'
 import { pointVerdicts } from '../../../tools/compare/sweep/sweep-points.ts'
-import { enginesText, engineText, subjectText } from '../../bench/bench-summary.ts'
+import { enginesText, engineText, mixText, subjectText, withEngineExplained } from '../../bench/bench-summary.ts'
 import { marksText } from '../../bench/bottleneck-text.ts'
 import { sentenceOf } from '../../bench/threshold-text.ts'
 import {
@@ -69,7 +68,7 @@ export function sweepDocument(result: SweptResult): Document {
     {
       kind: 'title',
       engine: enginesText(result.arms),
-      subject: subjectOf(result),
+      subject: withEngineExplained(subjectOf(result)),
       answer: sweepAnswer(result),
       about: [dateText(result.startedAt)],
       version: environment?.zktune,
@@ -121,7 +120,7 @@ function subjectOf({ arms }: SweptResult): string {
       common(subjectText)[0],
     ),
     ...common((arm) => engineText(arm.plan, arm.software.length > 0 ? [arm] : arms)),
-    ...common(({ plan }) => workloadText(plan)),
+    ...common(({ plan }) => mixText(plan)),
   ].join(' · ')
 }
 

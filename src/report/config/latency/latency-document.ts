@@ -9,7 +9,7 @@ import { BRIEF_SECONDS, isRecent } from '../../../config/production/latency/obse
 import { group, indented, inDepth, list, paragraph, type Document } from '../../document/document.ts'
 import { strong } from '../../document/text.ts'
 import { causeWords, suspectsText } from './cause-text.ts'
-import { msText, serverTimes, stageChart, stageTable, type NamedTime } from './stage-text.ts'
+import { msText, serverTimes, stageChart, explainedStageTable, type NamedTime } from './stage-text.ts'
 
 const GAP_TEXTS: Readonly<Record<NonNullable<Breakdown['gap']>, string>> = {
   'one-total':
@@ -67,7 +67,7 @@ export function latencyDocument(latency: ExplainedLatency | null | undefined): D
   return [
     causes.map(causeBlock),
     group(latencyLines(latency, true), paragraph(tailText(latency))),
-    causes.length + latency.slowestCauses.length === 0 ? inDepth(stageTable(times)) : stageTable(times),
+    causes.length + latency.slowestCauses.length === 0 ? inDepth(explainedStageTable(times)) : explainedStageTable(times),
     inDepth(stageChart('Where a write spends its time, for the clients of each server', serverTimes(latency))),
   ]
 }

@@ -8,16 +8,28 @@ import {
   type Stage,
 } from '../../../config/production/latency/breakdown.ts'
 import { linearAxis, tickText } from '../../document/axis.ts'
-import { chart, right, table, type Document, type Table } from '../../document/document.ts'
+import { chart, group, paragraph, right, table, type Document, type Table } from '../../document/document.ts'
 
-export const STAGE_LABELS: Readonly<Record<Stage, string>> = {
+/** For sentences. */
+export const STAGE_WORDS: Readonly<Record<Stage, string>> = {
+  admission: 'request queue',
+  forwarding: 'forwarding to the leader',
+  logWait: 'queue before fsync',
+  sync: 'fsync',
+  quorum: 'quorum round trip',
+  apply: 'applying to the tree',
+  rest: 'other',
+}
+
+/** For the columns of a table, which have no room for `STAGE_WORDS`. */
+const STAGE_LABELS: Readonly<Record<Stage, string>> = {
   admission: 'admission',
   forwarding: 'to leader',
   logWait: 'log wait',
-  sync: 'sync',
+  sync: 'fsync',
   quorum: 'quorum',
   apply: 'apply',
-  rest: 'rest',
+  rest: 'other',
 }
 
 const LOOKS: Readonly<Record<Stage, string>> = {
@@ -55,19 +67,19 @@ export function serverTimes({ servers }: Breakdown): readonly NamedTime[] {
   ])
 }
 
-/** `sync 16, log wait 12`, the largest first; '' without stages. */
+/** `fsync 16, queue before fsync 12`, the largest first; '' without stages. */
 export function stagesText({ stagesMs, meanMs }: RequestTime): string {
   if (stagesMs === null) return ''
   return STAGES.filter((stage) => stagesMs[stage] >= Math.max(0.05, NAMED_SHARE_MIN * meanMs))
     .sort((one, other) => stagesMs[other] - stagesMs[one])
-    .map((stage) => `${STAGE_LABELS[stage]} ${msFigure(stagesMs[stage])}`)
+    .map((stage) => `${STAGE_WORDS[stage]} ${msFigure(stagesMs[stage])}`)
     .join(', ')
 }
 
 /** Leaves out the rows without stages, and the stages without time. */
-export function stageTable(times: readonly NamedTime[]): Table | null {
+function stageTable(times: readonly NamedTime[]): Table | null {
   const rows = withStages(times)
-  const stages = STAGES.filter((stage) => rows.some(({ stagesMs }) => stagesMs[stage] >= 0.05))
+  const stages = shownStages(times)
   return table(
     ['mean ms', ...right('total', ...stages.map((stage) => STAGE_LABELS[stage]))],
     rows.map(({ name, meanMs, stagesMs }) => [
@@ -77,12 +89,26 @@ export function stageTable(times: readonly NamedTime[]): Table | null {
   )
 }
 
+/** The table, with the meaning of its short titles below it. */
+export function explainedStageTable(times: readonly NamedTime[]): Document {
+  const shown = stageTable(times)
+  if (shown === null) return null
+  const meanings = shownStages(times)
+    .filter((stage) => STAGE_LABELS[stage] !== STAGE_WORDS[stage])
+    .map((stage) => `${STAGE_LABELS[stage]}: ${STAGE_WORDS[stage]}`)
+  return group(shown, paragraph(meanings.join('; ')))
+}
+
+function shownStages(times: readonly NamedTime[]): readonly Stage[] {
+  return STAGES.filter((stage) => withStages(times).some(({ stagesMs }) => stagesMs[stage] >= 0.05))
+}
+
 export function stageChart(finding: string, times: readonly NamedTime[]): Document {
   const rows = withStages(times)
   if (rows.length === 0) return null
   return chart({
     finding,
-    how: 'Each bar is the mean time within the servers. "To leader" and "quorum" are round trips, with the waits of their threads.',
+    how: 'Each bar is the mean time within the servers. Forwarding to the leader and the quorum are round trips, which include the waits of their threads.',
     numbers: stageTable(times),
     drawing: {
       kind: 'rows',
@@ -95,10 +121,10 @@ export function stageChart(finding: string, times: readonly NamedTime[]): Docume
         look: 'quiet',
         value: {
           parts: STAGES.map((stage) => ({
-            name: STAGE_LABELS[stage],
+            name: STAGE_WORDS[stage],
             size: stagesMs[stage],
             look: LOOKS[stage],
-            text: `${name}, ${STAGE_LABELS[stage]}: ${msText(stagesMs[stage])}`,
+            text: `${name}, ${STAGE_WORDS[stage]}: ${msText(stagesMs[stage])}`,
           })),
         },
       })),

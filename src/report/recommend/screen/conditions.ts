@@ -67,10 +67,10 @@ export function warningsOf(recommendation: Recommendation, hasFixes: boolean): D
 function subjectOf(recommendation: Recommendation): string {
   const { startFile, running } = recommendation
   if (running !== null) return `Advice for ${running.connect}`
-  if (!isMeasured(recommendation)) return `Calculated sizes${startFile === null ? '' : ` for ${startFile}`}`
+  if (!isMeasured(recommendation)) return `Calculated${startFile === null ? '' : ` for ${startFile},`} without running a benchmark`
   const { plan, race } = recommendation
   if (race.trialCount === 0) return 'Calculated sizes: the budget is too short for a trial'
-  const engine = plan.engine === 'builtin' ? 'the built-in engine, not on Apache' : engineName(recommendation)
+  const engine = plan.engine === 'builtin' ? "zktune's built-in engine, not on Apache" : engineName(recommendation)
   return `Measured on ${engine}: ${[ensembleText(recommendation), ...commonProfilesText([plan])].join(', ')}, workload ${plan.workload.name}`
 }
 
@@ -95,7 +95,7 @@ export function demandText(production: Facts): string {
   const rate = dailyWriteRate(production)
   const parts = [
     znodes && counted(Math.round(znodes.value), 'znode'),
-    dataBytes && sizeText(dataBytes.value),
+    dataBytes && `${sizeText(dataBytes.value)} of data`,
     watches && `${rounded(watches.value)} ${watches.value === 1 ? 'watch' : 'watches'}`,
     rate === null ? undefined : `${rounded(rate)} writes/s`,
   ].filter((part) => part !== undefined)

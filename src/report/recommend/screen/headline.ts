@@ -162,7 +162,7 @@ function targetText({ proposals }: Recommendation): string {
 }
 
 /**
- * The main change with its reason, and the number of the others. A gain is that of all changes together.
+ * The main change with its reason, and the others. A gain is that of all changes together.
  * @param file null: the changes are in several places
  */
 function changesText(recommendation: Recommendation, file: string | null): string {
@@ -181,16 +181,26 @@ function changesText(recommendation: Recommendation, file: string | null): strin
     result !== '' &&
     worstHarmOf(main.proposal) === 'other' &&
     (hasMeasuredGain(main) || ['search', 'known'].includes(main.proposal.source))
-  const more = `${counted(others.length, 'more change')}${file === null ? '' : ` to ${file}`}${acceptNote(others)}`
-  if (fails) return `${action}${others.length === 0 ? '' : `, and make ${more}`}: your configuration failed its trial`
-  if (isForGain) return `${action}${others.length === 0 ? '' : `, and make ${more}`}: ${result}`
+  const more = othersText(others, file)
+  if (fails) return `${action}${others.length === 0 ? '' : `, and ${more}`}: your configuration failed its trial`
+  if (isForGain) return `${action}${others.length === 0 ? '' : `, and ${more}`}: ${result}`
   return [
     `${action}: ${changeReason(main, sizeOf(main, recommendation.sizing))}`,
-    others.length === 0 ? '' : `Make ${more}`,
+    others.length === 0 ? '' : `Also ${more}`,
     result && `With ${isAlone ? 'this change' : 'all changes'}: ${result}`,
   ]
     .filter((sentence) => sentence !== '')
     .join('. ')
+}
+
+/** An imperative clause in lower case. It names a single change, and counts several. */
+function othersText(others: readonly AdvisedChange[], file: string | null): string {
+  const [only] = others.length === 1 ? others : []
+  const action =
+    only === undefined
+      ? `make the ${others.length} other changes${file === null ? '' : ` to ${file}`} listed below`
+      : actionText(only.lines, file).replace(/^./, (letter) => letter.toLowerCase())
+  return action + acceptNote(others)
 }
 
 /** Empty if a change had a trial, or if the answer is about something else than tuning. */

@@ -92,5 +92,5 @@ function nameOf(key: string): string {
 export function acceptNote(changes: readonly AdvisedChange[]): string {
   const count = changes.filter(({ proposal }) => proposal.decision === 'offered').length
   if (count === 0) return ''
-  return ` (${changes.length === 1 ? '' : `${count} `}${count === 1 ? 'needs' : 'need'} ${ACCEPT_FLAG})`
+  return ` (${count === changes.length ? '' : `${count} of them `}written only with ${ACCEPT_FLAG})`
 }

@@ -142,8 +142,9 @@ function figureRow(figure: Prediction, change = changeOf(figure)): Row {
   }
 }
 
+/** Only the disk space without a purge has no value. */
 function todayText({ metric, today }: Prediction): string {
-  return today === null ? 'no limit' : valueText(metric, today)
+  return today === null ? 'fills up' : valueText(metric, today)
 }
 
 function changeOf({ today, promised, effect }: Prediction): string {

@@ -60,7 +60,7 @@ function unmeasuredText({ untested }: Remedy): string {
 function stepText(remedy: Remedy, hasPrice: boolean, cause: LatencyCause | undefined): string {
   const { name, step, state, price, savedMs, ratio, sources } = remedy
   if (state === 'no-gain')
-    return `${name}: the trials confirm no worthwhile gain${ratio === undefined ? '' : ` (latency ${changeText(ratio)}${valueSuffix(sources.recommended)})`}.`
+    return `${name}: the trials did not confirm a large enough gain${ratio === undefined ? '' : ` (latency ${changeText(ratio)}${valueSuffix(sources.recommended)})`}.`
   return [
     `${name} (${STATES[state]}): ${step}`,
     savingText(remedy),

@@ -164,7 +164,7 @@ function periodText(sizes: readonly CalculatedSize[]): string {
     const periods = restsOn.join(' and ')
     names.set(periods, [...(names.get(periods) ?? []), sizeName(key)])
   }
-  return [...names].map(([periods, own]) => `Based on ${periods} from your servers: ${own.join(', ')}.`).join(' ')
+  return [...names].map(([periods, own]) => `These sizes are based on ${periods} from your servers: ${own.join(', ')}.`).join(' ')
 }
 
 function isWithinMargin({ key, verdict, today, calculated }: CalculatedSize): boolean {
@@ -209,6 +209,10 @@ function roomBlocks({ room: { today, recommended }, changes }: Sizing): Document
       firstText(first),
       roomDateText(today.length === 0 ? recommended : today),
       ' Throughput is not calculated.',
+      // Any other first sentence explains the factors.
+      first.kind === 'time' && [...today, ...recommended].some(({ kind }) => kind === 'growth')
+        ? " The factors in the table are multiples of today's data, clients and writes."
+        : '',
     ),
     table(
       ['runs out', ...columns.map(({ title }) => title)],

@@ -88,7 +88,7 @@ export function reviewSnapCount(facts: EnsembleFacts): Review {
   const added = `about ${seconds(chosen.restartMs)} s`
   return {
     ...gain,
-    question: `May a restart take ${added} longer? That time rests on an assumption. ${help}`.trim(),
+    question: `Can you accept a restart that takes ${added} longer? That time is an estimate. ${help}`.trim(),
   }
 }
 

@@ -36,8 +36,8 @@ const COSTLY_SETTINGS: readonly CostlySetting[] = [
     name: 'shorter-commit-log',
     keys: ['commitLogCount'],
     side: 'above',
-    price: 'a returning follower needs the log files or a full copy sooner',
-    question: 'May a follower take longer to catch up?',
+    price: 'a follower that reconnects is more likely to catch up from the log files or a full snapshot',
+    question: 'Can you accept that a follower takes longer to catch up?',
   },
 ]
 

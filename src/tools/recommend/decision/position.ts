@@ -54,7 +54,7 @@ function adviceOn(proposal: Proposal, doubt: Doubt | null, surroundings: Surroun
 /** @returns sentences; null: the gain is worthwhile, or it has no figure */
 function whyTooLittle(row: RaceRow): string | null {
   const { candidate, outcome } = row
-  if (outcome === 'no-gain' || outcome === 'loss') return 'The trials did not confirm a worthwhile gain.'
+  if (outcome === 'no-gain' || outcome === 'loss') return 'The trials did not confirm a large enough gain.'
   const gain = gainIn(row) ?? calculatedGainOf(candidate)
   return gain && !isWanted(candidate, gain) ? tooLittle(gain) : null
 }
@@ -90,7 +90,7 @@ function withPricesOfLog(proposal: Proposal, pairs: RaceRow['pairs'], isVolumeKn
   const space = isVolumeKnown ? null : estimateOf({ metric: 'disk.space', test: 'failures' }, pairs)
   const needsRoom = space !== null && space.after - space.before > THRESHOLDS.uncheckedSpaceBytes
   const questions = [
-    ...(isLongerByLog('wait.crash', pairs) ? ['May an election take longer?'] : []),
+    ...(isLongerByLog('wait.crash', pairs) ? ['Is a longer election acceptable?'] : []),
     ...(needsRoom ? [`Is this cost acceptable: ${figuresText(space)}?`] : []),
   ]
   return {

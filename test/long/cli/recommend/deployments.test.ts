@@ -18,7 +18,7 @@ async function said(...words: readonly string[]): Promise<string> {
 }
 
 test.runIf(has('Linux'))('recommends for a small pod under its limit', async () => {
-  expect(await said(...commandsFor('bitnami').recommend)).toMatch(/Measured on the built-in engine.*0\.375 cores/)
+  expect(await said(...commandsFor('bitnami').recommend)).toMatch(/Measured on zktune's built-in engine.*0\.375 cores/)
 })
 
 test("measures Pulsar's chart, and recommends for it", async () => {

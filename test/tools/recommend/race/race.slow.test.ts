@@ -201,7 +201,7 @@ describe('a known change', () => {
       { ...APACHE, accept: ['no-worker-pools', 'commit-batches'] },
     )
     expect(made).toEqual([...WORKER_LINES, FLUSHES].sort())
-    expect(screen).toMatch(/^Set [^:]+, and make 1 more change to zoo.cfg: throughput 20,800 instead of 10,000 ops\/s/)
+    expect(screen).toMatch(/^Set [^:]+, and [^:]+ zoo.cfg: throughput 20,800 instead of 10,000 ops\/s/)
   })
 
   test('gets no trial on the built-in engine, which says that first', async () => {

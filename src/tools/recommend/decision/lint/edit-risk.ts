@@ -74,7 +74,7 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   if (LIMITS.includes(key) && Number(to) > 0)
     return mustBeOffer(key, limitOf(key, view), Number(to)) ? lowered(change) : CONSENT
   if (key === 'dataDir' || key === 'dataLogDir')
-    return { kind: 'question', question: `May the data files move to ${to}?` }
+    return { kind: 'question', question: `Do you want to move the data files to ${to}?` }
   const value = to === null ? `without ${key}` : `with ${key}=${to}`
   return {
     kind: 'question',
@@ -90,22 +90,22 @@ function riskOfPart({ part, name }: DeploymentPart, { key, to }: ValueChange, vi
         price: 'new storage for each server. Follow the checklist, which copies the files first',
       }
     case 'port':
-      return { kind: 'question', question: `May other machines reach port ${to}?` }
+      return { kind: 'question', question: `Do you want other machines to reach port ${to}?` }
     case 'duplicate':
       return { kind: 'consent', price: `none, if the running servers use ${name}=${view.line(name)?.value}` }
     case 'encoding':
       // The setting that a mark hides in zoo.cfg is a separate change.
       return name === fileNameOf(view.files.file)
         ? NONE
-        : { kind: 'question', question: `May all options in ${name} take effect?` }
+        : { kind: 'question', question: `Do you want all options in ${name} to take effect?` }
     case 'words':
       return HARMLESS_WORDS.test(fileWordsOf(key)?.words ?? '')
         ? CONSENT
-        : { kind: 'question', question: 'May the corrected line take effect?' }
+        : { kind: 'question', question: 'Do you want the corrected line to take effect?' }
     case 'field':
       return name === 'podManagementPolicy'
         ? { kind: 'consent', price: 'the StatefulSet must be created again, while its pods stay' }
-        : { kind: 'question', question: 'May the Service also name pods that are not ready?' }
+        : { kind: 'question', question: 'Do you want the Service to also list pods that are not ready?' }
     case 'line':
     case 'option':
     case 'variable':

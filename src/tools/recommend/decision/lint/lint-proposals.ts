@@ -9,7 +9,7 @@ import { messageSentence, type LintEdit } from '../../facts/recommend-facts.ts'
 import type { ProposalParts } from '../proposal.ts'
 import { riskOf } from './edit-risk.ts'
 
-const ANY_CHANGE: Concern = { question: 'May the servers run with this change?', isAnswered: true }
+const ANY_CHANGE: Concern = { question: 'Do you want to run the servers with this change?', isAnswered: true }
 
 export function lintEditParts(edits: readonly LintEdit[], view: ServerView): readonly ProposalParts[] {
   const isRepair = ({ findings }: LintEdit): boolean => findings.some(needsRepair)
