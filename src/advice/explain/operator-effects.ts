@@ -15,7 +15,7 @@ interface Trade {
 export interface OperatorEffect extends Trade {
   /** The setting that the effect belongs to. Its own value can be equal, if it counts ticks. */
   readonly key: string
-  /** A clause with the new figure. */
+  /** A clause with the new value. */
   readonly text: string
 }
 

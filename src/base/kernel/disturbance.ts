@@ -18,9 +18,9 @@ export interface Disturbance {
   /** When zktune dealt with it: ISO 8601, UTC. */
   readonly at: string
   /**
-   * - `repeated`: the run, pair or round was measured again, so no figure includes the event
+   * - `repeated`: the run, pair or round was measured again, so no result includes the event
    * - `ended`: the result has the measurements until then
-   * - `continued`: the figures of `bench` include the event
+   * - `continued`: the results of `bench` include the event
    */
   readonly effect: 'repeated' | 'ended' | 'continued'
 }

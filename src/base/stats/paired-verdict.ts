@@ -20,7 +20,7 @@ export type PairedVerdict = 'better' | 'worse' | 'no-difference' | 'inconclusive
 /** The logarithms of one metric in one block. Further configurations only improve the estimate of the noise. */
 export type LogPair = readonly [baseline: number, other: number, ...further: number[]]
 
-/** The sides that may be better than their figures, because the measurement was their limit. */
+/** The sides that may be better than their results, because the measurement was their bottleneck. */
 export interface LowerBounds {
   readonly baseline: boolean
   readonly other: boolean

@@ -19,7 +19,7 @@ export interface Offer {
   /** The value of `--accept`, such as `smaller-heap`. */
   readonly name: string
   readonly changes: readonly ValueChange[]
-  /** One or two sentences with the figure. */
+  /** One or two sentences that state the gain. */
   readonly gain: string
   readonly basis: 'calculated' | 'measured'
   /** The answer yes means that the price is acceptable. */

@@ -132,7 +132,7 @@ export interface ComparedArm {
 /**
  * - `better`, `worse`: in at least one metric, and the opposite in none. Failed requests make a side worse, whatever its metrics
  * - `mixed`: better in one metric and worse in another. Clearly more stale answers count as a worse metric
- * - `failed`: a trial has no figures; its `why` has the reason
+ * - `failed`: a trial has no results; its `why` has the reason
  */
 export type ArmVerdict = PairedVerdict | 'mixed' | 'failed'
 

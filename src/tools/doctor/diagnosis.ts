@@ -179,7 +179,7 @@ export interface Diagnosis {
   readonly harmless: readonly { readonly text: string; readonly meaning: string; readonly count: number }[]
   readonly timeline: readonly TimelineEntry[]
   readonly data: readonly DataSizes[]
-  /** The sizes that `recommend` calculates from the same inputs; absent without figures of production. */
+  /** The sizes that `recommend` calculates from the same inputs; absent without metrics from production. */
   readonly sizes?: readonly Pick<CalculatedSize, 'key' | 'today' | 'calculated' | 'verdict'>[]
   /** The serious bugs of each release that the inputs name, if it has any. They do not change the verdict. */
   readonly releases: readonly ReleaseNotice[]

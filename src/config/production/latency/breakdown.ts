@@ -38,7 +38,7 @@ export interface LogTime {
   readonly syncMs: number
 }
 
-/** A null figure was not counted. */
+/** A value is null if the server did not count it. */
 export interface ServerBreakdown extends ServerName {
   /** `leader`, `follower`, `observer` or `standalone`. */
   readonly role: string | null

@@ -8,7 +8,7 @@ import type { ObservedLatency } from './observed-latency.ts'
 import { roundTripsIn, SLOW } from './stage-causes.ts'
 
 export interface PlacedServer {
-  /** Null: no input has its counters, so it has the figures of the majority. */
+  /** Null: no input has its counters, so it gets the values of the majority. */
   readonly name: ServerName | null
   /** The mean. */
   readonly syncMs: number

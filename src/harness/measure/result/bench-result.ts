@@ -98,7 +98,7 @@ export interface Bottleneck {
   readonly cause: BottleneckCause
   /** The key of the setting; null for other causes. */
   readonly setting: string | null
-  /** The figures that point to the cause, as a clause. */
+  /** The measurements that point to the cause, as a clause. */
   readonly evidence: string
   /** The phase of the headline throughput; null: nothing was measured. */
   readonly phase: string | null

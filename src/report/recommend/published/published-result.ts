@@ -54,7 +54,7 @@ export interface PublishedHead {
   readonly positions?: readonly PublishedPosition[]
   /** The table of today and recommended, with the changes that wait for consent. Absent in earlier releases. */
   readonly outlook?: Outlook
-  /** The figures that the written files promise. Absent in earlier releases. */
+  /** The values that are predicted for the written files. Absent in earlier releases. */
   readonly predictions?: readonly Prediction[]
   /** One for each security profile beside the user's files. Absent in earlier releases. */
   readonly targets?: readonly SecurityTarget[]
@@ -91,7 +91,7 @@ interface WithheldSetting extends DerivedSetting {
   readonly because: string
 }
 
-/** With `--quick`. Every figure is calculated. */
+/** With `--quick`. Every value is calculated. */
 export interface QuickRecommendation extends PublishedHead, Omit<Sizing, 'offers'> {
   readonly basis: 'calculated'
   /** Only with `--profile`. */

@@ -48,7 +48,7 @@ export type TuningVerdict =
   /** No configuration ran and met the constraints. */
   | { readonly kind: 'nothing-works'; readonly what: string }
 
-/** One row of the race, at the load of the objective. Both ratios are the figure with the change, divided by the figure without it. */
+/** One tested change, at the load of the objective. Both ratios are the value with the change, divided by the value without it. */
 export interface ScreenedChange {
   readonly settings: Readonly<Record<string, string>>
   /** The metric of the objective; null with fewer than two pairs. */
@@ -105,7 +105,7 @@ interface JointPair {
   readonly changed: Metrics
   /** The times that include a log of another length. */
   readonly byLog?: readonly string[]
-  /** The part of each that the other length explains. Absent in release 0.3.0, whose figures differ only by this part. */
+  /** The part of each that the other length explains. Absent in release 0.3.0, whose values differ only by this part. */
   readonly addedByLogMs?: Metrics
 }
 
@@ -206,7 +206,7 @@ export interface RaceEffect extends Omit<FigureEffect, 'test'> {
 export interface ReleasedRow {
   /** They were measured only together. */
   readonly candidates: readonly ReleasedCandidate[]
-  /** The figure of the clearest gain comes first. */
+  /** The metric with the clearest gain comes first. */
   readonly effects: readonly RaceEffect[]
   /** `kept`: a gain without a question. `offered`: a gain with one. `repaired`: the effects are the cost of a repair. */
   readonly outcome:
@@ -226,7 +226,7 @@ export interface ReleasedRow {
 interface ReleasedRace {
   /** The light load, at which `write.p50` and `read.p50` are measured. Null: the workload has no rate. */
   readonly ratePerSecond: number | null
-  /** The figures of the repaired file. */
+  /** The results of the repaired file. */
   readonly start: Metrics
   readonly rows: readonly ReleasedRow[]
   /** The changes that are kept, beside the repaired file. The largest gain comes first. */
@@ -242,7 +242,7 @@ export interface ReleasedFields {
   readonly changes: readonly ChangeVerdict[]
   /** The value of every searched knob by key. */
   readonly recommended: SettingValues
-  /** The known changes that fit, and today's figures. */
+  /** The known changes that fit, and today's results. */
   readonly known?: PublishedKnownStage
   /** Absent: the wide search has run, or none. */
   readonly guided?: GuidedSearch

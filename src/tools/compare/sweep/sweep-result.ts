@@ -12,7 +12,7 @@ export interface SweepPlan {
 }
 
 export interface SweepResult extends SweepPlan {
-  /** The figure of the chart. */
+  /** The metric that the chart shows. */
   readonly metric: string
   /** Ordered by the first key, then by the second. */
   readonly points: readonly SweepPoint[]

@@ -31,9 +31,9 @@ export interface Candidate {
   readonly changes: readonly ValueChange[]
   /** The same for the test servers. */
   readonly settings: SettingValues
-  /** The figures that it should improve. A gain in one of them is enough. Empty: any figure of speed. */
+  /** The metrics that it should improve. A gain in one of them is enough. Empty: any metric of speed. */
   readonly aims: readonly Figure[]
-  /** The tests whose figures it may cost. */
+  /** The tests whose results it may make worse. */
   readonly costTests: readonly TestName[]
   /** Its cost as a clause; null: none is known. */
   readonly cost: string | null
@@ -77,9 +77,9 @@ export interface PlannedRemedy {
   readonly step: string
   /** Sentences beside the lines of its edit, which say the same as `step`. */
   readonly note?: string
-  /** The assumption of its figure, as the start of a sentence: `With syncs of 1 ms`. */
+  /** The assumption behind its saving, as the start of a sentence: `With syncs of 1 ms`. */
   readonly condition: string
-  /** The most that it can save; null: there is no such figure. */
+  /** The most that it can save; null: unknown. */
   readonly mostMs: number | null
   /** The calculated saving if the assumption is wrong. */
   readonly otherwise?: { readonly condition: string; readonly savedMs: number }

@@ -12,10 +12,10 @@ export interface Remedy extends Pick<PlannedRemedy, 'cause' | 'request' | 'step'
   readonly basis: 'measured' | 'calculated'
   /** `today` is the source of `beforeMs`, and `recommended` that of `savedMs`, `promisedMs` and `ratio`. @upgraded */
   readonly sources: ValueSources
-  /** The remedies that its figures assume. */
+  /** The remedies that its values assume. */
   readonly after: readonly string[]
   readonly beforeMs: number
-  /** Null: it has no figure. */
+  /** Null: the saving is unknown. */
   readonly savedMs: number | null
   /** Null without a measured gain. */
   readonly promisedMs: number | null

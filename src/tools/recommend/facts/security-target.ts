@@ -43,7 +43,7 @@ export interface TargetPrice {
   readonly ratePerSecond: number | null
   /** The limits of the comparison, as sentences. */
   readonly notes: readonly string[]
-  /** Why there are no figures, as a clause; null: there are. */
+  /** Why there are no results, as a clause; null if there are results. */
   readonly problem: string | null
   readonly tookMs: number
 }

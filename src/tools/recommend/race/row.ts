@@ -23,7 +23,7 @@ export interface FigureEffect extends MetricEffect, Figure {
   readonly isSettled: boolean
   /** The load generator was the limit, so the interval excludes no gain. */
   readonly isGeneratorFull?: true
-  /** A saved result has lost the figures, so `before` is 1. */
+  /** A saved result does not contain the measured values, so `before` is 1. */
   readonly isRatioOnly?: true
 }
 
@@ -56,7 +56,7 @@ export interface RaceRow {
     | 'no-time'
     | 'calculated'
     | 'not-measured'
-  /** The clearest gain comes first. A figure with fewer than two pairs is absent. */
+  /** The clearest gain comes first. A metric with fewer than two pairs is absent. */
   readonly effects: readonly FigureEffect[]
   readonly costs: readonly RowCost[]
   /** Empty in a result of a release before 0.9.0. */

@@ -17,7 +17,7 @@ import { CAPACITY } from './latency-metrics.ts'
 export type CostTest = 'full' | 'ordinary' | 'latency' | 'cycle' | 'hang' | 'failures' | 'short-lists' | 'memory'
 
 /**
- * Two more tests have figures that depend on the run:
+ * Two more tests have metrics that depend on the run:
  * - `light`: a low fixed rate
  * - `objective`: the load of `--objective` and `--slo`
  */

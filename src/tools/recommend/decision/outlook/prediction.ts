@@ -10,7 +10,7 @@ export interface Prediction {
   /** A cost such as `heap.live`, a latency such as `write.p50` or `write.inServer`, `capacity.used`, or `all.opsPerSecond` at full load. */
   readonly metric: string
   readonly unit: 'bytes' | 'ms' | 'us' | 'count' | 'percent' | 'per-second'
-  /** Null: there is no figure, as for the disk space without a purge. */
+  /** Null: there is no value, as for the disk space without a purge. */
   readonly today: number | null
   /** With the changes in the files, at the load in the record of production. */
   readonly promised: number
@@ -19,9 +19,9 @@ export interface Prediction {
   readonly sources: ValueSources
   /** `worse` is a price. `same`: nothing changes, or the trials exclude a difference. `open`: they give no verdict. */
   readonly effect: 'better' | 'worse' | 'same' | 'open'
-  /** No trial had the changes, so `promised` repeats today's figure. */
+  /** No trial had the changes, so `promised` repeats today's value. */
   readonly isUntested?: true
-  /** Both figures are those of the built-in engine, while production runs Apache ZooKeeper. */
+  /** Both values were measured on the built-in engine, while production runs Apache ZooKeeper. */
   readonly isOfBuiltin?: true
 }
 
