@@ -41,7 +41,7 @@ export function newServersScreen(
       kind: 'title',
       leadsWithAnswer: true,
       answer: `${shortage === null ? '' : `${shortageText(shortage)}. `}${newServersAnswer(servers)}`,
-      subject: `Calculated, not measured: ${profileNames.join(', ')}`,
+      subject: `Calculated, not measured, for the presets ${profileNames.join(', ')}`,
       about: [dateText(startedAt)],
     },
     warnings([...servers.warnings, ...dangers]),
