@@ -64,8 +64,8 @@ const REFUSED = new Set(['ssl.crl', 'ssl.ocsp'])
 
 const INTRODUCTION = `# Settings
 
-Every server setting of ZooKeeper, and what the built-in engine does with it. Keys and units are those of Apache
-ZooKeeper's \`zoo.cfg\`. \`zktune explain KEY\` prints the trade-offs and risks of one setting.
+This page lists every server setting of ZooKeeper, and what zktune's own server, the built-in engine, does with it. Keys and units are
+those of Apache ZooKeeper's \`zoo.cfg\`. \`zktune explain KEY\` prints the trade-offs and risks of one setting.
 
 `
 
@@ -77,8 +77,8 @@ This page is generated from \`src/config/catalogue/settings\`: \`npx vitest run 
 
 const IGNORED = 'Ignored settings'
 const IGNORED_TEXT = `
-The built-in engine ignores these settings. \`zktune server\`, the plan and every report name them when a configuration has
-them. With \`--engine apache\` they reach Apache ZooKeeper.
+zktune's own server, the built-in engine, ignores these settings. If a configuration contains one, zktune says so when it starts that
+server, and in every report. The settings do take effect if you measure Apache ZooKeeper with \`--engine apache\`.
 
 | setting | why |
 |---|---|
@@ -89,7 +89,7 @@ export function settingsPage(): string {
   const active = SETTING_SUPPORT.filter((support) => !isIgnored(support))
   const sections = Object.entries(SECTIONS).map(([section, title]) => {
     const rows = active.filter(({ key }) => sectionOf(key) === section).sort(byKey)
-    return `\n## ${title}\n\n| setting | values | default | effect |\n|---|---|---|---|\n${rows.map(activeRow).join('')}`
+    return `\n## ${title}\n\n| setting | values | default | effect in zktune's own server |\n|---|---|---|---|\n${rows.map(activeRow).join('')}`
   })
   const ignored = SETTING_SUPPORT.filter(isIgnored).sort(byKey)
   const contents = [...Object.values(SECTIONS), IGNORED].map((title) => `- [${title}](#${anchorOf(title)})\n`)
