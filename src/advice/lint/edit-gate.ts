@@ -102,7 +102,9 @@ function ofPurge({ key, to }: Edit, view: ServerView): readonly Clearance[] {
   return wishesOf(view)
     .filter((wish) => wish.key === RETAINED && (wish.value === null || Number(wish.value) > kept))
     .map(({ text }) =>
-      ask(`Your files ask for ${text}, but today's servers would keep ${kept} snapshots. Do you want to start the purge anyway?`),
+      ask(
+        `Your files ask for ${text}, but today's servers would keep ${kept} snapshots. Do you want to start the purge anyway?`,
+      ),
     )
 }
 

@@ -89,7 +89,9 @@ export class CompareProgress {
       )
     } else if (!progress.isInteractive) {
       // A trial has seven phases. In a log file one line per pair is enough.
-      progress.note(`Measuring ${arms.map(({ label }) => armName(arms, label)).join(', ')}. Each pair of trials tests each of them once.`)
+      progress.note(
+        `Measuring ${arms.map(({ label }) => armName(arms, label)).join(', ')}. Each pair of trials tests each of them once.`,
+      )
     }
     // A limit of pairs is a limit of time only after a pair has run on this machine.
     if (length.kind === 'pairs' || length.kind === 'conclusive') progress.revise(totalMs, length.kind !== 'pairs')

@@ -50,7 +50,9 @@ function conditions(costs: readonly CostResult[], arms: CompareResult['arms']): 
     isCompressed && hasGeneratedData({ arms }) && measured.some(({ metric }) => metric === 'snapshot.size')
   return [
     ...(rate === null ? [] : [`disk usage is calculated for a constant load of ${rateText(rate)}`]),
-    ...(costs.some(({ isUnlimited }) => isUnlimited) ? ['the disk fills up without autopurge, because no snapshot or log is deleted'] : []),
+    ...(costs.some(({ isUnlimited }) => isUnlimited)
+      ? ['the disk fills up without autopurge, because no snapshot or log is deleted']
+      : []),
     ...(isGenerated ? ['the compressed data is generated; --from with a data folder uses yours'] : []),
   ]
 }

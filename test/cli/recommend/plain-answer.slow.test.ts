@@ -71,5 +71,7 @@ test('prints no size without data, and the report does not point to itself', asy
 
 test('gives the harm of forceSync=no as the reason, and does not place an option of java.env in zoo.cfg', async () => {
   const { screen } = await quick([], [], { 'java.env': ['SERVER_JVMFLAGS=-Dzookeeper.forceSync=no'] })
-  expect(screen).toMatch(/Remove forceSync \(written only with --accept\): a power failure.*A power failure can lose them/)
+  expect(screen).toMatch(
+    /Remove forceSync \(written only with --accept\): a power failure.*A power failure can lose them/,
+  )
 })

@@ -67,7 +67,9 @@ export function latencyDocument(latency: ExplainedLatency | null | undefined): D
   return [
     causes.map(causeBlock),
     group(latencyLines(latency, true), paragraph(tailText(latency))),
-    causes.length + latency.slowestCauses.length === 0 ? inDepth(explainedStageTable(times)) : explainedStageTable(times),
+    causes.length + latency.slowestCauses.length === 0
+      ? inDepth(explainedStageTable(times))
+      : explainedStageTable(times),
     inDepth(stageChart('Where a write spends its time, for the clients of each server', serverTimes(latency))),
   ]
 }

@@ -155,7 +155,10 @@ function rolloutSummary(recommendation: Recommendation, { rollout, changed, dest
           'A change that needs --accept is not yet in the files or the checklist. zktune adds it once you accept it.',
         )
       : null,
-    commandAfter(stages.length === 0 ? 'Checklist:' : 'Commands and checks for the rollout and the rollback:', checklistIn(destination.folder)),
+    commandAfter(
+      stages.length === 0 ? 'Checklist:' : 'Commands and checks for the rollout and the rollback:',
+      checklistIn(destination.folder),
+    ),
   ]
 }
 

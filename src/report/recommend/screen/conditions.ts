@@ -67,7 +67,8 @@ export function warningsOf(recommendation: Recommendation, hasFixes: boolean): D
 function subjectOf(recommendation: Recommendation): string {
   const { startFile, running } = recommendation
   if (running !== null) return `Advice for ${running.connect}`
-  if (!isMeasured(recommendation)) return `Calculated${startFile === null ? '' : ` for ${startFile},`} without running a benchmark`
+  if (!isMeasured(recommendation))
+    return `Calculated${startFile === null ? '' : ` for ${startFile},`} without running a benchmark`
   const { plan, race } = recommendation
   if (race.trialCount === 0) return 'Calculated sizes: the budget is too short for a trial'
   const engine = plan.engine === 'builtin' ? "zktune's built-in engine, not on Apache" : engineName(recommendation)

@@ -164,7 +164,9 @@ function periodText(sizes: readonly CalculatedSize[]): string {
     const periods = restsOn.join(' and ')
     names.set(periods, [...(names.get(periods) ?? []), sizeName(key)])
   }
-  return [...names].map(([periods, own]) => `These sizes are based on ${periods} from your servers: ${own.join(', ')}.`).join(' ')
+  return [...names]
+    .map(([periods, own]) => `These sizes are based on ${periods} from your servers: ${own.join(', ')}.`)
+    .join(' ')
 }
 
 function isWithinMargin({ key, verdict, today, calculated }: CalculatedSize): boolean {
