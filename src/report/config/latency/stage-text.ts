@@ -26,10 +26,10 @@ const STAGE_LABELS: Readonly<Record<Stage, string>> = {
   admission: 'admission',
   forwarding: 'to leader',
   logWait: 'log wait',
-  sync: 'fsync',
+  sync: 'sync',
   quorum: 'quorum',
   apply: 'apply',
-  rest: 'other',
+  rest: 'rest',
 }
 
 const LOOKS: Readonly<Record<Stage, string>> = {
