@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isCompiled } from '../../../src/harness/measure/run/compiler-warm-up.ts'
+import { isCompiled, isSettled } from '../../../src/harness/measure/run/compiler-warm-up.ts'
 
 /** Milliseconds of compilation for each burst, in three servers of Apache ZooKeeper 3.9.7 on two cores. */
 test.each([
@@ -12,4 +12,10 @@ test.each([
   ['a restart without compilation', [6, 0, 0], 1],
 ])('the warm-up of %s ends when the compilers stay quiet', (_, burstsMs, bursts) => {
   expect(burstsMs.findIndex((__, at) => isCompiled(burstsMs.slice(0, at + 1))) + 1).toBe(bursts)
+})
+
+test('at a fixed rate, compilers that use half a core are not settled, and one quiet burst proves nothing', () => {
+  expect(isSettled([230, 220, 250, 230, 210, 240])).toBe(false)
+  expect(isSettled([10])).toBe(false)
+  expect(isSettled([230, 220, 90, 60, 110, 80, 70])).toBe(true)
 })

@@ -20,16 +20,18 @@ const STEP_MS = 1_500
 /** The load is flowing by then. */
 const LEAD_MS = 300
 
+/** @param under null: the servers are idle, so the snapshot is faster and has no latency */
 export async function forceSnapshot(
   control: ServerControl,
   server: number,
-  { pool, phase }: { readonly pool: GeneratorPool; readonly phase: Omit<PoolPhase, 'durationMs'> },
+  under: { readonly pool: GeneratorPool; readonly phase: Omit<PoolPhase, 'durationMs'> } | null,
   signal: AbortSignal,
 ): Promise<ForcedSnapshot> {
   const recorded: RecordedPhase[] = []
   let isWritten = false
   const load = async (): Promise<void> => {
-    while (!isWritten && !signal.aborted) recorded.push(...(await pool.run({ ...phase, durationMs: STEP_MS })))
+    if (under === null) return
+    while (!isWritten && !signal.aborted) recorded.push(...(await under.pool.run({ ...under.phase, durationMs: STEP_MS })))
   }
   const write = async (): Promise<{ durationMs: number; endMs: number }> => {
     await sleep(LEAD_MS)

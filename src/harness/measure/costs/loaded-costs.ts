@@ -10,6 +10,7 @@ import { FootprintWatch } from './footprint-watch.ts'
 import { forceSnapshot, type ForcedSnapshot } from './forced-snapshot.ts'
 import { measureLogGrowth, type LogGrowth } from './log-growth.ts'
 import { dailyRate, dependsOnLog } from './planned-costs.ts'
+import { expectedSnapshotMs, hasLargeSnapshots, snapshotIntervalMs } from '../../../plan/model/planned-cycle.ts'
 import { plannedStorage } from '../../../plan/model/planned-storage.ts'
 import { fillRecentTransactions } from './recent-transactions.ts'
 import { snapshotFactor } from './scaled-costs.ts'
@@ -26,6 +27,7 @@ interface CostLoad {
 }
 
 const MEMORY_WATCH_MS = 1_000
+const SLOWDOWN_UNDER_LOAD_MAX = 5
 const OF_SNAPSHOT: readonly CostName[] = ['snapshot.size', 'snapshot.duration', 'snapshot.latency']
 const OF_DISK: readonly CostName[] = ['disk.writtenPerDay', 'disk.space', 'snapshot.perDay']
 /** A snapshot is part of the peak of the memory. */
@@ -73,7 +75,8 @@ export class LoadedCosts implements AsyncDisposable {
     if (this.#names.some((name) => WITH_SNAPSHOT.includes(name))) {
       const name = 'writing a snapshot'
       onPhase(name)
-      snapshot = await forceSnapshot(this.#control, leader, { pool, phase: { name, load } }, signal)
+      const under = this.#needsOnlySize(load) ? null : { pool, phase: { name, load } }
+      snapshot = await forceSnapshot(this.#control, leader, under, signal)
       costs.push(...snapshotCosts(snapshot, load.kind === 'open' ? load.ratePerSecond : null))
     }
     if (this.#memory !== null) costs.push(await peakMemory(this.#memory))
@@ -96,6 +99,17 @@ export class LoadedCosts implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#memory?.[Symbol.asyncDispose]()
+  }
+
+  /** Under load a large snapshot takes several times as long. That changes the disk usage only if it lasts until the next one is due. */
+  #needsOnlySize(load: PoolPhase['load']): boolean {
+    const plan = this.#plan
+    return (
+      this.#names.every((name) => OF_DISK.includes(name) || !WITH_SNAPSHOT.includes(name)) &&
+      load.kind === 'open' &&
+      hasLargeSnapshots(plan) &&
+      snapshotIntervalMs(plan, load.ratePerSecond) >= SLOWDOWN_UNDER_LOAD_MAX * expectedSnapshotMs(plan)
+    )
   }
 
   /** The heap of the largest server. One collects after the other, so that the others keep their quorum. */

@@ -8,7 +8,7 @@ import { machineMs } from '../../load/machine-clock.ts'
 import type { Calibration } from '../calibration/plateau-search.ts'
 import { CoreUse } from '../machine/core-search.ts'
 import type { GeneratorPool, PoolHooks, PoolPhase, OpenPoolLoad } from '../generators/generator-pool.ts'
-import { showsCompilers, warmUntilCompiled } from './compiler-warm-up.ts'
+import { isSettled, showsCompilers, warmUntilCompiled } from './compiler-warm-up.ts'
 import { hasMissedRate } from '../result/missed-rate.ts'
 import { headlineOf } from '../result/headline.ts'
 import { runPaced, type Pacing } from '../pacing/paced-phase.ts'
@@ -57,6 +57,9 @@ interface Probe {
   readonly busyShare: number
 }
 
+/** The rest of a warm-up is for the paths that only the measured load takes. */
+const FIRST_LOAD_SHARE = 0.8
+
 export class BootRun {
   readonly figures: PhaseFigures[] = []
   readonly phases: BootPhase[] = []
@@ -99,14 +102,17 @@ export class BootRun {
     return this.#countersBefore
   }
 
-  /** @param limitMs the warm-up continues until the servers are steady, or until this limit; absent: it has a fixed duration */
-  async warmUp(phase: PoolPhase, limitMs?: number): Promise<void> {
+  /**
+   * @param limitMs the warm-up continues until the servers are steady, or until this limit; absent: it has a fixed duration
+   * @param firstLoad new JVMs get this load before that of the phase
+   */
+  async warmUp(phase: PoolPhase, limitMs?: number, firstLoad?: PoolPhase['load']): Promise<void> {
     const turn = this.#options.pacing?.slices?.turn ?? this.#options.pacing?.turn
     const isByCompilers =
       limitMs !== undefined && this.#ensemble.jvms !== undefined && (await showsCompilers(this.#ensemble))
     const warm = (): Promise<void> =>
       withCounterQueries(this.#ensemble, () =>
-        isByCompilers ? this.#loadUntilCompiled(phase, limitMs) : this.#loadUntilWarm(phase, limitMs),
+        isByCompilers ? this.#loadUntilCompiled(phase, limitMs, firstLoad) : this.#loadUntilWarm(phase, limitMs),
       )
     // The load of another trial would hide whether the throughput is steady.
     if (limitMs !== undefined && !isByCompilers) return await inTurn(turn, warm)
@@ -130,13 +136,18 @@ export class BootRun {
     return (await this.pool?.run({ ...phase, isPreparation: true })) ?? []
   }
 
-  async #loadUntilCompiled(phase: PoolPhase, mostMs: number): Promise<void> {
+  async #loadUntilCompiled(phase: PoolPhase, mostMs: number, firstLoad?: PoolPhase['load']): Promise<void> {
     const limitMs = warmupLimitOf({ mostMs, isAgain: this.#areJvmsWarm })
     this.#options.onPhase({ name: phase.name, durationMs: limitMs })
-    this.warmup = await warmUntilCompiled(this.#ensemble, limitMs, async (durationMs) => {
-      const recorded = await this.#prepare({ ...phase, durationMs })
-      return recorded.length > 0
-    })
+    const burstOf = (load: PoolPhase['load']) => async (durationMs: number) =>
+      (await this.#prepare({ ...phase, load, durationMs })).length > 0
+    if (firstLoad === undefined || this.#areJvmsWarm) {
+      this.warmup = await warmUntilCompiled(this.#ensemble, limitMs, burstOf(phase.load))
+      return
+    }
+    const first = await warmUntilCompiled(this.#ensemble, FIRST_LOAD_SHARE * limitMs, burstOf(firstLoad))
+    const rest = await warmUntilCompiled(this.#ensemble, limitMs - 1_000 * first.seconds, burstOf(phase.load), isSettled)
+    this.warmup = { seconds: first.seconds + rest.seconds, isSteady: first.isSteady || rest.isSteady }
   }
 
   async #loadUntilWarm(phase: PoolPhase, limitMs: number | undefined): Promise<void> {

@@ -23,6 +23,8 @@ const RESTS_FROM_THREADS = 1.5
 const QUIET_MS = 250
 /** A method that a JVM has discarded runs slowly for some bursts, before it is compiled again. */
 const QUIET_BURSTS = 3
+/** A burst at a fixed rate has fewer requests, so its compilations are rarer and come later. */
+const SETTLED = { quietMs: 125, bursts: 6 }
 
 /** Whether the system shows the threads of the servers. */
 export async function showsCompilers(ensemble: Pick<Ensemble, 'usage'>): Promise<boolean> {
@@ -36,11 +38,17 @@ export function isCompiled(burstsMs: readonly number[]): boolean {
   return (isQuietFromStart || last.length === QUIET_BURSTS) && mean(last) <= QUIET_MS
 }
 
+/** The stricter rule for JVMs that are compiled for the full load, and now get a fixed rate. */
+export function isSettled(burstsMs: readonly number[]): boolean {
+  return burstsMs.length >= SETTLED.bursts && mean(burstsMs.slice(-SETTLED.bursts)) <= SETTLED.quietMs
+}
+
 /** @param burst applies the load for this time, and returns false when the run was interrupted */
 export async function warmUntilCompiled(
   ensemble: Pick<Ensemble, 'usage'>,
   limitMs: number,
   burst: (durationMs: number) => Promise<boolean>,
+  isDone = isCompiled,
 ): Promise<WarmupResult> {
   let before = await compilerTimes(ensemble)
   const startMs = before.atMs
@@ -58,7 +66,7 @@ export async function warmUntilCompiled(
       now = await compilerTimes(ensemble)
     }
     burstsMs.push(now.cpuMs - before.cpuMs)
-    isSteady = isCompiled(burstsMs)
+    isSteady = isDone(burstsMs)
     before = now
   }
   return { seconds: (performance.now() - startMs) / 1_000, isSteady }

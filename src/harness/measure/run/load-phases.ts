@@ -14,6 +14,7 @@ import {
   type ReferenceRate,
 } from '../../../plan/model/phase-name.ts'
 import type { Arrivals, OperationKind, RunPlan, PlannedLoad } from '../../../plan/model/plan.ts'
+import { hasLargeSnapshots } from '../../../plan/model/planned-cycle.ts'
 import type { BootPhase, Threshold } from '../result/bench-result.ts'
 import { intervalMsOf, type OpenPoolLoad, type PoolPhase } from '../generators/generator-pool.ts'
 import { inTurn } from '../pacing/turns.ts'
@@ -117,13 +118,22 @@ export async function runLoad(
   known: Pick<BootOptions, 'capacity' | 'knee' | 'pacing'>,
 ): Promise<number | null> {
   const { load, warmupMs, warmupLimitMs } = plan
-  const warmup = load.kind === 'open' ? load : ({ kind: 'closed', inFlight: levelOf(plan).inFlight } as const)
-  await run.warmUp({ name: WARMING, load: warmup, durationMs: warmupMs }, warmupLimitMs)
+  const full = { kind: 'closed', inFlight: levelOf(plan).inFlight } as const
+  const warmup = { name: WARMING, load: load.kind === 'open' ? load : full, durationMs: warmupMs }
+  await run.warmUp(warmup, warmupLimitMs, warmsUpAtFullLoad(plan) ? full : undefined)
   if (load.kind !== 'sweep') return await inTurn(known.pacing?.turn, () => measurePhases(plan, run, known))
   const durationMs = plan.durationMs / load.values.length
   for (const inFlight of load.values)
     await run.measure({ name: sweptName(load.over, inFlight), load: { kind: 'closed', inFlight }, durationMs })
   return null
+}
+
+/**
+ * At a moderate rate, a JVM finds new code to compile for minutes, and a snapshot cycle would count that as the latency between snapshots.
+ * The full load makes it compile early. A load that keeps its znodes would enlarge the tree instead.
+ */
+function warmsUpAtFullLoad(plan: RunPlan): boolean {
+  return plan.load.kind === 'open' && hasLargeSnapshots(plan) && plan.workload.shape.keepCreated !== true
 }
 
 async function measurePhases(
