@@ -24,7 +24,7 @@ import { appliedFixText } from '../../tools/recommend/facts/fixed-start.ts'
 import { withoutNames, type RecommendFacts } from '../../tools/recommend/facts/recommend-facts.ts'
 import { withoutTargets } from '../../tools/recommend/facts/security-target.ts'
 import type { RaceRow } from '../../tools/recommend/race/row.ts'
-import { expectedClosingMs } from '../../tools/recommend/run/expected-duration.ts'
+import { expectedClosingMs, surveyMsOf } from '../../tools/recommend/run/expected-duration.ts'
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import { runTrials } from '../../tools/recommend/run/run-trials.ts'
 import { candidatesOf } from '../../tools/recommend/run/task-candidates.ts'
@@ -175,8 +175,12 @@ async function search(
   }
   const noteOthers = lateProgramsNote(machineFindings, caller)
   let rows: readonly RaceRow[] = []
-  const shown = new TuningProgress(progress, metricName(task.objective.metric), task.budget, () =>
-    expectedClosingMs(task, rows),
+  const shown = new TuningProgress(
+    progress,
+    metricName(task.objective.metric),
+    task.budget,
+    () => expectedClosingMs(task, rows),
+    task.isForProduction === true && task.capacityWithinMs !== undefined ? surveyMsOf(task.plan) : undefined,
   )
   try {
     return await runTrials(task, {

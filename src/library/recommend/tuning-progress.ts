@@ -54,6 +54,8 @@ export class TuningProgress {
   /** The trials of the later stages. */
   #laterTrials = 0
   readonly #closingMs: () => number
+  /** 0 after that trial. */
+  #surveyMs: number | undefined
   /** The time of all trials before the closing steps; null until these begin. */
   #closingFromMs: number | null = null
   readonly #limitMs: number
@@ -72,9 +74,20 @@ export class TuningProgress {
   /** The configuration of the first trial of the search. */
   #start: Configuration | null = null
 
-  /** @param metric of the objective @param closingMs the expected time of the steps after the race */
-  constructor(progress: ProgressListener, metric: string, budget: Budget, closingMs = (): number => 0) {
+  /**
+   * @param metric of the objective
+   * @param closingMs the expected time of the steps after the race
+   * @param surveyMs the expected time of today's trial with failures. With it, the time left is known before the first candidate
+   */
+  constructor(
+    progress: ProgressListener,
+    metric: string,
+    budget: Budget,
+    closingMs = (): number => 0,
+    surveyMs?: number,
+  ) {
     this.#closingMs = closingMs
+    this.#surveyMs = surveyMs
     this.#limitMs = budget.kind === 'time' ? budget.ms : Infinity
     this.#progress = progress
     this.#limit = budget.kind === 'trials' ? budget.count : null
@@ -132,6 +145,7 @@ export class TuningProgress {
     // The trials of a repeated round have the numbers of those that they replace.
     this.trials = record.number
     if (record.check?.known !== undefined && this.#start === null) this.#beforeSearch++
+    if (record.check?.known?.test === 'failures') this.#surveyMs &&= 0
     this.#tookMs += record.tookMs
     this.#recentMs = [...this.#recentMs, record.tookMs].slice(-RECENT_TRIALS)
     if (record.check === undefined) this.#start ??= record.configuration
@@ -161,7 +175,9 @@ export class TuningProgress {
   }
 
   #leftText(): string {
-    if (this.#expected === null || this.#recentMs.length < TRIALS_AT_LEAST) return ''
+    if (this.#recentMs.length < TRIALS_AT_LEAST) return ''
+    if (this.#expected === null)
+      return this.#surveyMs === undefined ? '' : `, about ${estimateText(this.#surveyMs + this.#closingMs())} left`
     // A candidate that is beyond its usual trials needs a few more pairs.
     const trials = Math.min(
       Math.max(TRIALS_AT_LEAST, this.#expected - this.trials) + this.#laterTrials,

@@ -41,14 +41,10 @@ export function intervalEffect(
   const cycles = [...ofBaseline, ...ofOther]
   if (paired.pairs === 0 || !areCyclesLong(cycles)) return null
   const intervalsMs = [ofBaseline, ofOther].map((own) => median(own.map(({ intervalMs }) => intervalMs)))
-  const values = cycles.flatMap((cycle): readonly Estimate[] => {
-    const [baselineUs = null, otherUs = null] = intervalsMs.map((intervalMs) => p99AtInterval(cycle, intervalMs))
-    return baselineUs === null || otherUs === null ? [] : [[baselineUs, otherUs]]
-  })
+  const { values, isLarge } = estimatesAt(intervalsMs, cycles)
   if (values.length === 0) return null
   const ratios = values.map(([baselineUs, otherUs]) => otherUs / baselineUs)
   const ratio = median(values.map(([, otherUs]) => otherUs)) / median(values.map(([baselineUs]) => baselineUs))
-  const isLarge = values.filter(isLargeEffect).length >= Math.max(AGREEING.least, AGREEING.share * values.length)
   const isSmall = ratios.every((each) => Math.abs(Math.log(each)) < Math.log1p(THRESHOLDS.minEffect))
   const direction = ratio < 1 ? 'better' : 'worse'
   const withoutEffect = isSmall && paired.pairs >= INTERVAL_PAIRS_MAX ? 'no-difference' : 'inconclusive'
@@ -67,6 +63,19 @@ export function intervalEffect(
       highestRatio: Math.max(...ratios),
     },
   }
+}
+
+/** The p99 of both intervals from each trial, and whether the trials agree that the difference is large. */
+export function estimatesAt(
+  intervalsMs: readonly number[],
+  cycles: readonly SnapshotCycle[],
+): { readonly values: readonly Estimate[]; readonly isLarge: boolean } {
+  const values = cycles.flatMap((cycle): readonly Estimate[] => {
+    const [baselineUs = null, otherUs = null] = intervalsMs.map((intervalMs) => p99AtInterval(cycle, intervalMs))
+    return baselineUs === null || otherUs === null ? [] : [[baselineUs, otherUs]]
+  })
+  const agreeing = values.filter(isLargeEffect).length
+  return { values, isLarge: agreeing >= Math.max(AGREEING.least, AGREEING.share * values.length) }
 }
 
 /** In a very short cycle the snapshots of the servers overlap, which weights cannot reproduce. */

@@ -200,3 +200,11 @@ test.each([...new Set([...CALCULATED_KEYS, ...OF_DISK])])(
     }
   },
 )
+
+test('equal files with a large tree get only the fewest pairs for a verdict', async () => {
+  const flags = { tree: '100000x200B', rate: '3000' }
+  const equal = await planned({}, {}, flags)
+  const different = await planned({}, { maxBatchSize: 10 }, flags)
+  expect(equal.length).toEqual({ kind: 'decided', pairs: 3 })
+  expect(different.length).not.toEqual(equal.length)
+})

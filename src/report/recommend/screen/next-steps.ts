@@ -75,6 +75,7 @@ export function nextSteps(
   const step = (lead: string, command: string | null): Step | null =>
     command === null ? null : { lead, textAfter: (own) => commandAfter(own, command) }
   const doctor = step('Causes and fixes:', trouble.length === 0 ? null : next.doctor)
+  const unfinished = step('Continue:', isMeasured(recommendation) ? continueCommand(recommendation, folder) : null)
   const all: readonly Step[] = [
     memoryStep(recommendation, next),
     trouble.some(isAcute) ? doctor : null,
@@ -91,16 +92,21 @@ export function nextSteps(
     isForNewServers(recommendation) && hasConfiguration(recommendation) ? deployStep(recommendation, folder) : null,
     step('After the rollout:', checklist && next.afterRollout),
     trouble.some(isAcute) ? null : doctor,
-    step('Continue:', isMeasured(recommendation) ? continueCommand(recommendation, folder) : null),
+    unfinished,
     step('Measure:', running === null ? measuringCommand(recommendation, destination, next) : null),
   ].filter((each) => each !== null)
   const [first] = all
+  const lacksTrials =
+    isMeasured(recommendation) && recommendation.race.rows.some(({ outcome }) => outcome === 'no-time')
   const accept = choice === undefined ? null : commandAfter('Accept:', next.accept(choice.name))
   return {
     first: [
       running && afterRunning(running, folder),
       writtenFile(recommendation, destination, changed?.patched.length === 0),
       first?.textAfter('Next:') ?? accept,
+      unfinished !== null && first !== unfinished && lacksTrials
+        ? unfinished.textAfter('To test the remaining changes:')
+        : null,
     ],
     pointer: first?.namesPage === true ? null : line(`Reasons and steps: ${folder}/${PAGE_FILE}`),
     forPage: [

@@ -58,9 +58,10 @@ export function wholeAdviceOf(recommendation: MeasuredRecommendation): RaceRow |
 
 /** The effect on a metric that a change aims at; null: these pairs have not measured it. */
 export function gainOfAdvice(
-  { effects, pairs }: RaceRow,
+  { effects, pairs, intervalGain }: RaceRow,
   metric: string,
 ): (BeforeAndAfter & { readonly isConfirmed: boolean }) | null {
+  if (intervalGain?.metric === metric) return intervalGain
   const effect = effects.find((each) => each.metric === metric)
   const figures = effect ?? estimateOf(metric === SPIKES.metric ? SPIKES : { metric, test: 'failures' }, pairs)
   return figures && { ...figures, isConfirmed: effect?.verdict === 'better' }

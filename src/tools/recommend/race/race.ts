@@ -10,13 +10,14 @@ import { bundleOf, isCalculated, isForSpeed, type Candidate } from '../candidate
 import { UNSPLIT_BUNDLE, withHiddenCost, type HiddenCost } from '../candidates/consent.ts'
 import { valuesAfter } from '../facts/settings.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
-import type { Survey } from '../trials/survey.ts'
+import type { Survey, TodaysFigures } from '../trials/survey.ts'
 import { isMade } from './cost-rule.ts'
 import { gainOf } from './gain-rule.ts'
 import { glanceAt, measureCosts, measureGainAndCosts, pricedRow } from './measure-candidate.ts'
 import { Comparison, type Track } from './pairs/comparison.ts'
 import type { RaceTest, RaceTests } from './race-tests.ts'
 import { gainIn, rowWithoutPairs, type RaceRow } from './row.ts'
+import { priceSameCode } from './same-code.ts'
 
 interface RaceTask extends Pick<Track, 'log' | 'budget'> {
   readonly tests: RaceTests
@@ -221,6 +222,11 @@ export class Race {
     await measureCosts(advice, comparison)
     for (const test of glances) await glanceAt(test, comparison, hasTimeToSpare)
     return pricedRow(advice, comparison)
+  }
+
+  /** The short form of `priceAdvice`, for changes that run the same code. */
+  priceSameCode(advice: Candidate, survey: Survey, cycle: TodaysFigures['cycle']): Promise<RaceRow> {
+    return priceSameCode(advice, this.#open(advice, [], [advice]), survey, cycle)
   }
 
   record(row: RaceRow): RaceRow {

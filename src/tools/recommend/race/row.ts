@@ -65,6 +65,8 @@ export interface RaceRow {
   readonly base: readonly string[]
   /** Absent without pairs at full load. */
   readonly staleAnswers?: StaleComparison
+  /** The p99 with snapshots at today's snapshot interval and at the new one. Both are calculated from the snapshots of the same trials. */
+  readonly intervalGain?: BeforeAndAfter & { readonly isConfirmed: boolean }
   /** Present if no trial had the combination of changes in which this one is written. It says why, without a full stop. */
   readonly unknownGain?: string
   /** Only for `failed` and `not-measured`: the cause, as a clause. */

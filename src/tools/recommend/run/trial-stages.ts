@@ -137,7 +137,7 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
     plan: task.transfer === undefined && !isForProduction ? null : starting.plan,
     costs: shownCosts(start),
     isRaceOnly: task.isRaceOnly === true,
-    capacityWithinMs: task.capacityWithinMs,
+    capacityWithinMs: task.capacityWithinMs === undefined ? undefined : task.capacityWithinMs - surveyLog.tookMs,
     proposals: proposalsOf(space, task.host),
     candidates: loads === null ? candidates : candidatesForProduction(candidates, loads, start),
     ownValue: (key) => (facts.server === null || findKnob(key) === null ? undefined : ownValueOf(key, facts, start)),

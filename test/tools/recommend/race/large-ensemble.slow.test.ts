@@ -1,6 +1,7 @@
 /** The advice for a stated large tree and write rate, with invented trials. */
 import { expect, test } from 'vitest'
 import { measuredCost, type CostResult } from '../../../../src/harness/measure/costs/cost-metrics.ts'
+import { wholeAdviceOf } from '../../../../src/tools/recommend/decision/whole-advice.ts'
 import { APACHE, NO_WORKERS, raced, racing } from './raced.ts'
 
 const LARGE = { ...APACHE, tree: '1000000x200B', averageWrites: '1500', volume: '200GiB' }
@@ -19,7 +20,7 @@ const costsWith =
       betweenP99Us: 20_000,
       isEstimate: true,
       gc: { count: 5, longestMs: longestPauseMs },
-      atOtherIntervals: [1, 2, 5, 10, 20].map((each) => ({
+      atOtherIntervals: [0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20].map((each) => ({
         intervalMs: 50_000 * factor * each,
         p99Us: p99Us(each * factor),
       })),
@@ -76,9 +77,33 @@ test('another collector gets no pairs if the pauses are too short to explain the
   expect((await rowWith(400))?.pairs).not.toEqual([])
 })
 
-test('without a budget, changes for peak throughput get only the first minutes of a large tree', async () => {
-  const limitOf = async (flags: object) => (await racing([], flags)).task.capacityWithinMs
-  expect(await limitOf(LARGE)).toBe(300_000)
-  expect(await limitOf({ ...LARGE, budget: '160' })).toBeUndefined()
-  expect(await limitOf({ ...LARGE, tree: '1000x200B' })).toBeUndefined()
+test('without a budget, changes for peak throughput get only the first five minutes of a large tree', async () => {
+  // The stated load takes most of the capacity, so more of it would matter.
+  const busy = { ...LARGE, averageWrites: '4000' }
+  const runWith = async (tookMs: number, flags = {}) => {
+    const servers = { costsOf: costsWith(600), effects: { [NO_WORKERS]: [2] }, tookMs } as const
+    const { recommendation, screen } = await raced([], servers, { ...busy, ...flags })
+    return { screen, row: recommendation.race.rows.find(({ candidate }) => candidate.name === 'no-worker-pools') }
+  }
+  expect((await runWith(5_000)).row?.outcome).toBe('gain')
+  // The trials of today's servers count too.
+  const late = await runWith(60_000)
+  expect(late.row).toMatchObject({ outcome: 'no-time', pairs: [] })
+  expect(late.screen).toMatch(/No time was left to test no commit workers/)
+  expect((await runWith(60_000, { budget: '160' })).row?.outcome).toBe('gain')
+})
+
+test('changes that run the same code need one trial with failures and one snapshot cycle', async () => {
+  const { recommendation } = await raced([], { costsOf: costsWith(600), noise: 0.02 }, LARGE)
+  const whole = wholeAdviceOf(recommendation)
+  expect(whole?.pairs.map(({ test: name }) => name)).toEqual(['failures', 'cycle'])
+  expect(whole?.intervalGain).toMatchObject({ before: 600_000, isConfirmed: true })
+})
+
+test('a higher snapCount needs consent if the trial with it does not repeat the spikes', async () => {
+  const costsOf = (lines: readonly string[]) =>
+    costsWith(lines.some((line) => line.startsWith('snapCount=')) ? 20 : 600)(lines)
+  const { made, offered } = await raced([], { costsOf }, LARGE)
+  expect(made.filter((line) => line.startsWith('snapCount='))).toEqual([])
+  expect(offered).toContain('fewer-snapshots')
 })

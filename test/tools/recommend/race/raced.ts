@@ -57,6 +57,8 @@ interface Servers {
   /** The costs of servers with these lines. A trial has those that it asks for. */
   readonly costsOf?: (lines: readonly string[]) => readonly CostResult[]
   readonly seed?: number
+  /** The duration of each trial. */
+  readonly tookMs?: number
   /** The number of the trial in which zktune is killed. */
   readonly diesIn?: number
   /** It holds the journal. Default: a new one. */
@@ -92,6 +94,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
     noise = 0.005,
     cause = 'all-cores',
     seed = 1,
+    tookMs = 5_000,
     gcShare,
     inServerUs,
     costsOf = () => [],
@@ -110,7 +113,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
       const lines = Object.entries(values).map((entry) => entry.join('='))
       const factors = typeof effects === 'function' ? effects(trial, lines) : effects
       const ended = (outcome: LoggedTrial['outcome'], signs?: LoggedTrial['signs']) =>
-        Promise.resolve({ outcome, ...(signs && { signs }), startedAt: '2026-11-23T00:00:00Z', tookMs: 5_000 })
+        Promise.resolve({ outcome, ...(signs && { signs }), startedAt: '2026-11-23T00:00:00Z', tookMs })
       if (factors === 'fails') return ended({ kind: 'failed', why: 'crashed', what: 'a server exited', metrics: null })
       const isOrdinary = check?.load === 'ordinary'
       const speed = lines.reduce((all, line) => all * (factors[line]?.[isOrdinary ? 1 : 0] ?? 1), 1)

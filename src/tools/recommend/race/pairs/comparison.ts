@@ -1,6 +1,6 @@
 /** The pairs of two sides. Two sides can always run in slices, which more sides on Apache ZooKeeper cannot. */
 import type { Prng } from '../../../../base/kernel/prng.ts'
-import { findCost } from '../../../../harness/measure/costs/cost-metrics.ts'
+import { findCost, type CostResult } from '../../../../harness/measure/costs/cost-metrics.ts'
 import { jvmKindOf } from '../../../../harness/trial/jvm-sets.ts'
 import type { PairConditions } from '../../../experiment/pair-conditions.ts'
 import { compareStaleAnswers, type StaleComparison } from '../../../experiment/stale-answers.ts'
@@ -112,11 +112,12 @@ export class Comparison {
     })
   }
 
-  /** Adds a pair whose baseline has run earlier. */
-  async pairWith(test: RaceTest, without: MeasuredOutcome): Promise<void> {
-    if (this.#track.budget.left <= 0) return
+  /** Adds a pair whose baseline has run earlier. @returns the costs with the change */
+  async pairWith(test: RaceTest, without: MeasuredOutcome): Promise<readonly CostResult[]> {
+    if (this.#track.budget.left <= 0) return []
     const { outcome } = await this.#track.log.trial(test.requestOf(this.#sides[1], 'check'))
     this.#take(test, { ...without, kind: 'measured', steady: true }, outcome)
+    return outcome.kind === 'measured' ? (outcome.costs ?? []) : []
   }
 
   /** The pairs that have chosen a figure cannot confirm it, so new ones replace them. */

@@ -1,0 +1,61 @@
+/**
+ * Changes such as a higher `snapCount`, a purge or a longer `initLimit` run the same code for each request. With a large tree a trial takes
+ * minutes, so one pair with failures gives their costs, and one pair of snapshot cycles gives their gain.
+ */
+import { median } from '../../../base/stats/quantile.ts'
+import { findKnob } from '../../../config/catalogue/catalogue.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { hasLargeSnapshots, INTERVAL_KEYS } from '../../../plan/model/planned-cycle.ts'
+import type { CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
+import { areCyclesLong, estimatesAt } from '../../compare/snapshot-interval.ts'
+import type { Candidate } from '../candidates/candidate.ts'
+import type { Survey } from '../trials/survey.ts'
+import { MEDIANS, SPIKES } from '../trials/tests.ts'
+import { measureCosts, pricedRow } from './measure-candidate.ts'
+import type { Comparison } from './pairs/comparison.ts'
+import type { RaceRow } from './row.ts'
+
+/** In new JVMs with a large tree, these vary more from trial to trial than their limits allow. */
+const OF_ONE_REQUEST: ReadonlySet<string> = new Set([...MEDIANS, 'cpu.perRequest'])
+
+export function runsSameCode({ settings }: Candidate, plan: RunPlan): boolean {
+  return (
+    hasLargeSnapshots(plan) &&
+    Object.keys(settings).every((key) => INTERVAL_KEYS.includes(key) || findKnob(key)?.isSpeedNeutral === true)
+  )
+}
+
+/** @param cycle today's p99 over a snapshot cycle */
+export async function priceSameCode(
+  advice: Candidate,
+  comparison: Comparison,
+  survey: Survey,
+  cycle: CostResult | undefined,
+): Promise<RaceRow> {
+  const testNamed = (wanted: string) => comparison.tests.find(({ name }) => name === wanted)
+  const [failures, spikes] = [testNamed('failures'), testNamed(SPIKES.test)]
+  const metrics = Object.fromEntries(Object.entries(survey.metrics).filter(([metric]) => !OF_ONE_REQUEST.has(metric)))
+  if (failures !== undefined) await comparison.pairWith(failures, { ...survey, metrics })
+  const costs =
+    spikes === undefined || cycle === undefined || cycle.value === null || comparison.failure !== null
+      ? []
+      : await comparison.pairWith(spikes, { metrics: { [SPIKES.metric]: cycle.value }, costs: [cycle] })
+  const intervalGain = intervalGainOf([cycle, costs.find(({ metric }) => metric === SPIKES.metric)])
+  const aims = advice.aims.filter(({ metric }) => intervalGain === null || metric !== SPIKES.metric)
+  await measureCosts({ ...advice, aims, costTests: [] }, comparison)
+  return { ...pricedRow(advice, comparison), ...(intervalGain && { intervalGain }) }
+}
+
+/** @returns null unless both trials have a long cycle */
+function intervalGainOf(pair: readonly (CostResult | undefined)[]): NonNullable<RaceRow['intervalGain']> | null {
+  const cycles = pair.flatMap((cost) => cost?.cycle ?? [])
+  if (cycles.length < pair.length || !areCyclesLong(cycles)) return null
+  const { values, isLarge } = estimatesAt(
+    cycles.map(({ intervalMs }) => intervalMs),
+    cycles,
+  )
+  if (values.length === 0) return null
+  const before = median(values.map(([todayUs]) => todayUs))
+  const after = median(values.map(([, changedUs]) => changedUs))
+  return { metric: SPIKES.metric, before, after, isConfirmed: isLarge && after < before }
+}
