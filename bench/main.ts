@@ -41,6 +41,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'the latency over a snapshot cycle, beside whole cycles on plain Apache servers',
     load: () => import('./snapshot-cycle.ts'),
   },
+  'large-changes': {
+    about: 'a purge and the compact watch manager on a plain Apache server with a large tree',
+    load: () => import('./large-changes.ts'),
+  },
   'stale-reads': {
     about: 'stale reads after sync on plain Apache servers, counted with kazoo',
     load: () => import('./stale-reads/main.ts'),

@@ -58,7 +58,8 @@ test('shows the costs in a short block of the summary', () => {
                   longer --duration
                   waits of Java clients, assumed session timeout of 30 s
                   --from reads your timeouts from cons or the AdminServer
-                  ~ extrapolated to the full state; > measured with a part of it
+                  ~ extrapolated to the full amount of data; > measured with a part
+                  of it
     "
   `)
   expect(benchSummary(result, null, STYLE)).toContain(block)

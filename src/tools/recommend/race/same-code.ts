@@ -15,7 +15,7 @@ import { measureCosts, pricedRow } from './measure-candidate.ts'
 import type { Comparison } from './pairs/comparison.ts'
 import type { RaceRow } from './row.ts'
 
-/** In new JVMs with a large tree, these vary more from trial to trial than their limits allow. */
+/** A snapshot that falls into one of two trials would decide these. */
 const OF_ONE_REQUEST: ReadonlySet<string> = new Set([...MEDIANS, 'cpu.perRequest'])
 
 export function runsSameCode({ settings }: Candidate, plan: RunPlan): boolean {
@@ -34,12 +34,13 @@ export async function priceSameCode(
 ): Promise<RaceRow> {
   const testNamed = (wanted: string) => comparison.tests.find(({ name }) => name === wanted)
   const [failures, spikes] = [testNamed('failures'), testNamed(SPIKES.test)]
-  const metrics = Object.fromEntries(Object.entries(survey.metrics).filter(([metric]) => !OF_ONE_REQUEST.has(metric)))
-  if (failures !== undefined) await comparison.pairWith(failures, { ...survey, metrics })
   const costs =
-    spikes === undefined || cycle === undefined || cycle.value === null || comparison.failure !== null
+    spikes === undefined || cycle === undefined || cycle.value === null
       ? []
       : await comparison.pairWith(spikes, { metrics: { [SPIKES.metric]: cycle.value }, costs: [cycle] })
+  const metrics = Object.fromEntries(Object.entries(survey.metrics).filter(([metric]) => !OF_ONE_REQUEST.has(metric)))
+  // This trial ends the ensemble, so it comes last.
+  if (failures !== undefined && comparison.failure === null) await comparison.pairWith(failures, { ...survey, metrics })
   const intervalGain = intervalGainOf([cycle, costs.find(({ metric }) => metric === SPIKES.metric)])
   const aims = advice.aims.filter(({ metric }) => intervalGain === null || metric !== SPIKES.metric)
   await measureCosts({ ...advice, aims, costTests: [] }, comparison)

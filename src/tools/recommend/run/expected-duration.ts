@@ -110,10 +110,9 @@ export function expectedClosingMs(task: RecommendTask, rows: readonly RaceRow[])
     rows.some((row) => isMade(row) || (row.outcome === 'gain' && row.candidate.answer !== undefined)) ||
     candidates.some((each) => isOpen(each) && (!each.hasHiddenCost || each.answer !== undefined))
   const rehearsalMs = hasChanges ? rehearsalMsOf({ ...task, budget: { kind: 'time', ms: Infinity } }) : 0
+  if (isForProduction) return rehearsalMs + (hasChanges ? ADVICE_SURVEYS * surveyMsOf(plan) : 0)
   // The time of a restart needs new servers, and a leader that sends its whole tree.
-  const recoveryMs = RECOVERY_STARTS * stateStartMs(plan)
-  if (isForProduction) return rehearsalMs + recoveryMs + (hasChanges ? ADVICE_SURVEYS * surveyMsOf(plan) : 0)
-  if (task.capacityWithinMs !== undefined) return rehearsalMs + recoveryMs
+  if (task.capacityWithinMs !== undefined) return rehearsalMs + RECOVERY_STARTS * stateStartMs(plan)
   return (
     rehearsalMs +
     (TRIAL_TIMES.finalMeasurements + (facts.startFile === null ? TRIAL_TIMES.choices : 0)) * expectedTrialMs(plan, task)

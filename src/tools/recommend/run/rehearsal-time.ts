@@ -7,8 +7,8 @@ import type { RecommendTask } from './recommend-task.ts'
 /** One round on up to three servers and its rollback take about 70 s of CPU time. The rest is for the check of snapCount. */
 const REHEARSAL_MS = 90_000
 const FURTHER_SERVER_MS = 20_000
-/** Each server loads the state four times. Snapshots, backups and the restore are assumed to take as long again. */
-const STATE_STARTS = 8
+/** Measured with a million znodes on two cores, in the time that the state adds to a start. The servers also copy and check the data. */
+const STATE_STARTS = 20
 /** Optional trials leave this further share of its time to the rehearsal, whose duration varies. */
 export const REHEARSAL_OVERRUN = 0.3
 /** In less time, Apache ZooKeeper does not even start and fill its snapshots. */

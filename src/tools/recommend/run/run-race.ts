@@ -120,7 +120,9 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
   }
   await race.giveSecondChances()
   for (const candidate of priced.filter((each) => !early.includes(each))) await race.price(candidate)
-  if (trial !== null && plan !== null && !race.isFailing) await measureResult(race, tests, budget, run)
+  // Today's trials have measured the load of production, and a further one would have to load the large tree again.
+  const isMeasured = run.capacityWithinMs !== undefined && run.before !== undefined && race.made.length === 0
+  if (trial !== null && plan !== null && !race.isFailing && !isMeasured) await measureResult(race, tests, budget, run)
   return {
     rows: race.rows,
     ratePerSecond: tests.ratePerSecond,

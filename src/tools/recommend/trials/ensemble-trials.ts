@@ -5,6 +5,7 @@ import { movedLayout, type LayoutMove } from '../../../config/production/latency
 import { CAPACITY, phaseWords } from '../../../plan/model/phase-name.ts'
 import { layoutIn, withLayout } from '../../../plan/model/plan-layout.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
+import { hasLargeSnapshots } from '../../../plan/model/planned-cycle.ts'
 import type { BenchProgress } from '../../../harness/measure/result/bench-progress.ts'
 import type { BenchResult } from '../../../harness/measure/result/bench-result.ts'
 import type { DisturbanceLog } from '../../../harness/measure/machine/disturbance-log.ts'
@@ -108,7 +109,10 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
       const measure = (): Promise<Trial> =>
         kept === null
           ? (jvms?.run(set, plan, { ...own, ...next }) ?? runTrial(plan, own))
-          : runBesideKept(kept, { plan: configured, failover, costs }, plan, own, place !== undefined)
+          : runBesideKept(kept, { plan: configured, failover, costs }, plan, own, {
+              isPaired: place !== undefined,
+              hasFailures: request.check?.known?.test === 'failures',
+            })
       // The experiment repeats the whole round of a paired trial.
       const trial = await (place === undefined && options.disturbances
         ? options.disturbances.undisturbed(measure)
@@ -146,19 +150,23 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
 
 /**
  * The machine has room for two ensembles. A pair has made room for its own two, and any other trial shares the machine with the oldest
- * ensemble, which is usually the baseline.
+ * ensemble, which is usually the baseline. A trial with failures takes the warm ensemble of its configuration, and is its last one.
  */
 async function runBesideKept(
   kept: KeptEnsembles,
   setup: TrialSetup,
   plan: RunPlan,
   options: TrialOptions,
-  isPaired: boolean,
+  { isPaired, hasFailures }: { readonly isPaired: boolean; readonly hasFailures: boolean },
 ): Promise<Trial> {
   const name = serversKeyOf(setup.plan)
   const mayKeep = !setup.failover && sparesServers([...setup.costs, ...costsAmong(options.constraints ?? [])])
-  if (!mayKeep || !isPaired) await kept.keepOnly([...kept.names.slice(0, 1), ...(mayKeep ? [name] : [])])
-  return mayKeep ? await kept.run(name, plan, options) : await runTrial(plan, options)
+  const usesKept = mayKeep || hasFailures
+  if (!mayKeep || !isPaired) await kept.keepOnly([...kept.names.slice(0, 1), ...(usesKept ? [name] : [])])
+  if (!usesKept) return await runTrial(plan, options)
+  const trial = await kept.run(name, plan, options)
+  if (!mayKeep) await kept.keepOnly(kept.names.filter((each) => each !== name))
+  return trial
 }
 
 export function isAtObjective({ check }: TrialRequest): boolean {
@@ -171,11 +179,9 @@ function checkedPlan(
   disk: DiskModel | null,
 ): RunPlan {
   const { warmupLimitMs, ...cold } = plan
-  // Sizes and timeouts need no compiled code.
-  const loaded =
-    load === 'objective'
-      ? plan
-      : planAtLoad(known?.test === 'failures' && warmupLimitMs !== undefined ? cold : plan, load, ratePerSecond)
+  // Sizes and timeouts need no compiled code. But new JVMs that have just loaded a large tree can fail under its ordinary load.
+  const staysCold = known?.test === 'failures' && warmupLimitMs !== undefined && !hasLargeSnapshots(plan)
+  const loaded = load === 'objective' ? plan : planAtLoad(staysCold ? cold : plan, load, ratePerSecond)
   if (known?.test === 'short-lists') return withShortLists(loaded)
   const layout = layoutIn(loaded)
   const moved = (moves: readonly LayoutMove[]): RunPlan =>

@@ -10,7 +10,7 @@ import { CAPACITY } from './latency-metrics.ts'
  * - `latency`: ordinary load alone
  * - `cycle`: ordinary load, during and between snapshots
  * - `hang`: ordinary load, and the leader hangs
- * - `failures`: ordinary load in new JVMs, with a snapshot, a crash, a hang and a restart
+ * - `failures`: ordinary load in JVMs that have run no other servers, with a snapshot, a crash, a hang and a restart
  * - `short-lists`: ordinary load, with lists of children that are a tenth as long
  * - `memory`: ordinary load in new JVMs
  */

@@ -96,7 +96,7 @@ test('without a budget, changes for peak throughput get only the first five minu
 test('changes that run the same code need one trial with failures and one snapshot cycle', async () => {
   const { recommendation } = await raced([], { costsOf: costsWith(600), noise: 0.02 }, LARGE)
   const whole = wholeAdviceOf(recommendation)
-  expect(whole?.pairs.map(({ test: name }) => name)).toEqual(['failures', 'cycle'])
+  expect(whole?.pairs.map(({ test: name }) => name)).toEqual(['cycle', 'failures'])
   expect(whole?.intervalGain).toMatchObject({ before: 600_000, isConfirmed: true })
 })
 
