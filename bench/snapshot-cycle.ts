@@ -30,7 +30,13 @@ const LOAD = { sessions: 16, inFlight: 64, valueBytes: VALUE_BYTES, keys: 1_000,
 const WARMUP_SECONDS = 30
 /** A server draws its limit from the upper half of snapCount. */
 const WRITES_PER_SNAP_COUNT = 0.75
-const CASES = ['300000:2000:100000', '300000:500:20000', '1000000:3000:100000', '1000000:500:20000']
+const CASES = [
+  '300000:300:12000',
+  '300000:1000:40000',
+  '1000000:300:12000',
+  '1000000:1000:40000',
+  '1000000:1000:120000',
+]
 
 const { values } = parseArgs({
   options: {
@@ -92,13 +98,16 @@ function bytesStoredBy({ dataFolder }: Server): number {
 
 async function printRestart(site: Site): Promise<void> {
   const leader = await site.requiredLeader()
-  for (const follower of site.running.filter((server) => server !== leader)) {
+  for (const [at, follower] of site.running.filter((server) => server !== leader).entries()) {
     await follower.stop('SIGKILL')
+    if (at > 0) rmSync(follower.dataFolder, { recursive: true })
     const startMs = performance.now()
     follower.start()
     await site.serving([follower])
     const replay = follower.read('server.log').match(/\d+ txns loaded in \d+ ms/g)
-    console.log(`  restart of a follower: ${Math.round(performance.now() - startMs)}; ${replay?.at(-1)}`)
+    console.log(
+      `  restart of a follower: ${Math.round(performance.now() - startMs)}; ${at > 0 ? 'without its data' : replay?.at(-1)}`,
+    )
   }
 }
 

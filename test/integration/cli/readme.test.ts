@@ -12,7 +12,9 @@ const SHORT = '--duration 300ms --warmup 0s'
 /** @returns null for the download, which needs the network */
 function shortened(command: string): string | null {
   if (command.startsWith('zktune install')) return null
-  if (command.includes('--engine apache')) return `${command} --print-config`
+  // Debian's release stands in for the download.
+  if (command.includes('--engine apache'))
+    return `${command.replace(/--tree \d+/, '--tree 1000')} ${SHORT} --pairs 1 --no-costs --fresh-jvm`
   if (command.includes('--quick')) return command
   return `${command} ${SHORT}${command.startsWith('zktune compare') ? ' --pairs 1' : ''}`
 }

@@ -31,7 +31,8 @@ export async function forceSnapshot(
   let isWritten = false
   const load = async (): Promise<void> => {
     if (under === null) return
-    while (!isWritten && !signal.aborted) recorded.push(...(await under.pool.run({ ...under.phase, durationMs: STEP_MS })))
+    while (!isWritten && !signal.aborted)
+      recorded.push(...(await under.pool.run({ ...under.phase, durationMs: STEP_MS })))
   }
   const write = async (): Promise<{ durationMs: number; endMs: number }> => {
     await sleep(LEAD_MS)

@@ -146,7 +146,12 @@ export class BootRun {
       return
     }
     const first = await warmUntilCompiled(this.#ensemble, FIRST_LOAD_SHARE * limitMs, burstOf(firstLoad))
-    const rest = await warmUntilCompiled(this.#ensemble, limitMs - 1_000 * first.seconds, burstOf(phase.load), isSettled)
+    const rest = await warmUntilCompiled(
+      this.#ensemble,
+      limitMs - 1_000 * first.seconds,
+      burstOf(phase.load),
+      isSettled,
+    )
     this.warmup = { seconds: first.seconds + rest.seconds, isSteady: first.isSteady || rest.isSteady }
   }
 

@@ -13,6 +13,7 @@ import { commonProfilesText } from '../../../plan/profiles/profile-names.ts'
 import { dailyWriteRate, liveHeapPerServer } from '../../../advice/sizing/demand.ts'
 import { findingWarnings } from '../../../harness/measure/machine/machine-finding.ts'
 import { MUCH_GC_SHARE } from '../../../tools/recommend/candidates/entrants.ts'
+import { isOverloaded } from '../../../tools/recommend/trials/survey.ts'
 import { listedChanges } from '../../../tools/recommend/decision/proposal.ts'
 import {
   isForNewServers,
@@ -171,11 +172,17 @@ export function evidenceLines(recommendation: MeasuredRecommendation, hasFixes =
         .join(' '),
     ),
     paragraph(race.trialCount > 0 ? emptyEnsembleText(plan) || unknownSpikesText(plan) : ''),
-    paragraph(today?.cycle?.cycle === undefined ? '' : sharedMachineText(plan, [today.cycle.cycle])),
+    paragraph(machineCaveat(recommendation)),
     paragraph(shortRunCaveat(recommendation)),
     paragraph(cpuLimitCaveat(recommendation)),
     memberComparisons(recommendation),
   ]
+}
+
+function machineCaveat({ today, plan }: MeasuredRecommendation): string {
+  if (today !== undefined && isOverloaded(today))
+    return 'The test servers cannot keep up with your load, so their latencies and waits are not those of your servers. Use a faster machine, or several with --hosts.'
+  return today?.cycle?.cycle === undefined ? '' : sharedMachineText(plan, [today.cycle.cycle])
 }
 
 function shortRunCaveat({ isShortRun, plan, race }: MeasuredRecommendation): string {

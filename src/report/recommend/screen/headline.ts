@@ -5,6 +5,7 @@ import { hasStatedLoad } from '../../../plan/model/plan-traits.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import { USED_CAPACITY } from '../../../harness/measure/result/metric.ts'
 import { isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
+import { isOverloaded } from '../../../tools/recommend/trials/survey.ts'
 import { endingOf } from '../../../tools/recommend/decision/ending.ts'
 import { outlookOf } from '../../../tools/recommend/decision/outlook/outlook.ts'
 import {
@@ -88,7 +89,9 @@ function sizesText(sizing: Sizing, main: AdvisedChange | undefined): string {
 
 /** Empty unless snapshots at least double the p99 of the test servers, and the gain of the advice is another one. */
 function spikesText(recommendation: Recommendation): string {
-  const { value = null, cycle } = (isMeasured(recommendation) ? recommendation.today?.cycle : undefined) ?? {}
+  const today = isMeasured(recommendation) ? recommendation.today : undefined
+  if (today === undefined || isOverloaded(today)) return ''
+  const { value = null, cycle } = today.cycle ?? {}
   const betweenUs = cycle?.betweenP99Us ?? Infinity
   if (value === null || value < 2 * betweenUs || headlineGain(recommendation)?.metric === SPIKES.metric) return ''
   return `Snapshots raise the p99 of the test servers from ${latencyText(betweenUs)} to about ${latencyText(value)}`

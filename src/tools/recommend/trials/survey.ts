@@ -74,3 +74,8 @@ export function todaysTrials(trials: readonly LoggedTrial[], test: CostTest): re
 export function isBusy({ usedShare }: Pick<TodaysFigures, 'usedShare'>): boolean {
   return (usedShare ?? 0) > BUSY_SHARE
 }
+
+/** The latency then measures a queue that grows for as long as the trial lasts. */
+export function isOverloaded({ usedShare }: Pick<TodaysFigures, 'usedShare'>): boolean {
+  return (usedShare ?? 0) >= 1
+}

@@ -107,3 +107,9 @@ test('a higher snapCount needs consent if the trial with it does not repeat the 
   expect(made.filter((line) => line.startsWith('snapCount='))).toEqual([])
   expect(offered).toContain('fewer-snapshots')
 })
+
+test('the spikes of overloaded test servers are no finding', async () => {
+  const { screen } = await raced([], { costsOf: costsWith(600) }, { ...LARGE, averageWrites: '6000' })
+  expect(screen).toContain('The test servers cannot keep up with your load')
+  expect(screen).not.toContain('Snapshots raise')
+})
