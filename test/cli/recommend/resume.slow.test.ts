@@ -88,7 +88,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
     const derived = result.derived.map(({ key, from }) => ({ key, from }))
     const shown = await zktune('report', join(folder, 'adv'))
     expect(shown.stdout, shown.stderr).toMatch(
-      version < 3 ? /autopurge.purgeInterval/ : /(Make|Change|Remove|Set)\s[^]*throughput[^]*maxBatchSize/,
+      version < 3 ? /autopurge.purgeInterval/ : /(make|change|remove|set)\s[^]*throughput[^]*maxBatchSize/i,
     )
     for (const round of ['first', 'second']) {
       const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')

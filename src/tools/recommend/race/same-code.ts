@@ -5,7 +5,8 @@
 import { median } from '../../../base/stats/quantile.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
-import { hasLargeSnapshots, INTERVAL_KEYS } from '../../../plan/model/planned-cycle.ts'
+import { INTERVAL_KEYS } from '../../../plan/model/planned-cycle.ts'
+import { stateStartMs } from '../../../plan/model/state-time.ts'
 import type { CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
 import { areCyclesLong, estimatesAt } from '../../compare/snapshot-interval.ts'
 import type { Candidate } from '../candidates/candidate.ts'
@@ -18,9 +19,13 @@ import type { RaceRow } from './row.ts'
 /** A snapshot that falls into one of two trials would decide these. */
 const OF_ONE_REQUEST: ReadonlySet<string> = new Set([...MEDIANS, 'cpu.perRequest'])
 
-export function runsSameCode({ settings }: Candidate, plan: RunPlan): boolean {
+/** From this time for loading the tree on, further pairs would take most of the run. */
+const SLOW_START_MS = 10_000
+
+/** Whether the changes run the same code, and ordinary pairs would take too long. */
+export function needsShortForm({ settings, aims }: Candidate, plan: RunPlan): boolean {
   return (
-    hasLargeSnapshots(plan) &&
+    (stateStartMs(plan) >= SLOW_START_MS || aims.some(({ metric }) => metric === SPIKES.metric)) &&
     Object.keys(settings).every((key) => INTERVAL_KEYS.includes(key) || findKnob(key)?.isSpeedNeutral === true)
   )
 }

@@ -11,7 +11,7 @@ import { settingsText } from '../facts/settings.ts'
 import { costTest, RaceTests } from '../race/race-tests.ts'
 import { Race } from '../race/race.ts'
 import type { RaceRow } from '../race/row.ts'
-import { runsSameCode } from '../race/same-code.ts'
+import { needsShortForm } from '../race/same-code.ts'
 import type { Measured, SavedMeasurements } from '../trials/final-measurements.ts'
 import { TrialLog, type LoggedTrial, type RunTrial } from '../trials/trial-log.ts'
 import { shownCosts } from './expected-duration.ts'
@@ -88,7 +88,7 @@ async function measure(
   // New JVMs look up to twice as slow as today's until they have had a full load, so that comes first.
   const glances = hasLoads ? [] : (['full', 'latency'] as const).map((test) => costTest(test, conditions))
   const row =
-    today?.survey !== undefined && runsSameCode(candidate, plan)
+    today?.survey !== undefined && needsShortForm(candidate, plan)
       ? await race.priceSameCode(candidate, today.survey, today.cycle)
       : await race.priceAdvice(candidate, today?.survey, glances, () => hasTimeToSpare(2))
   if (row.outcome === 'failed') return { kind: 'not-measured', why: `a trial failed (${row.why})` }
