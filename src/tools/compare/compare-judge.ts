@@ -83,7 +83,10 @@ function conditionsOf(
   trials: readonly TrialRecord[],
   inOtherJvms: readonly string[],
 ): PairConditions {
+  const isBusy = ({ label }: Arm): boolean =>
+    isUsual(trials.flatMap((trial) => (trial.arm === label ? trial.latencyMarks?.p50 === 'shared-cores' : [])))
   return {
+    hasBusyCores: [first, arm].some(isBusy),
     inOtherJvms: inOtherJvms.includes(arm.label),
     isSerial: first.plan.remote !== null,
     fullGenerators: { baseline: isGeneratorFull(trials, first.label), other: isGeneratorFull(trials, arm.label) },

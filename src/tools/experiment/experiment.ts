@@ -90,12 +90,14 @@ export class Experiment<Side, Result extends TrialResult> {
     const signsOf = (side: Side): readonly TrialSigns[] => this.#blocks.flatMap((block) => block.get(side)?.signs ?? [])
     const isFull = (side: Side): boolean =>
       isUsual(signsOf(side).map((signs) => signs.kind === 'measured' && signs.isGeneratorFull))
+    const isBusy = (side: Side): boolean =>
+      isUsual(signsOf(side).map((signs) => signs.kind === 'measured' && signs.marks?.p50 === 'shared-cores'))
     const failed = (side: Side): number =>
       signsOf(side).reduce((sum, signs) => sum + (signs.kind === 'measured' ? (signs.failedRequests ?? 0) : 0), 0)
     return {
       inOtherJvms: this.#task.keepsJvms && new Set(plans.map(jvmKindOf)).size > 1,
       isSerial: plans.some(({ remote }) => remote !== null),
-      ...(this.#task.keepsEnsembles === true && { hasKeptServers: true }),
+      ...(this.#task.keepsEnsembles === true && { hasKeptServers: true, hasBusyCores: [baseline, other].some(isBusy) }),
       fullGenerators: { baseline: isFull(baseline), other: isFull(other) },
       failing: failingSide(failed(baseline), failed(other)),
     }

@@ -10,6 +10,8 @@ export interface PairConditions {
   readonly isSerial: boolean
   /** Each side has kept its own test servers, with their heap and their files. Absent: it has not. */
   readonly hasKeptServers?: boolean
+  /** The requests of a side usually waited for the cores of the test machine. Absent: they did not. */
+  readonly hasBusyCores?: boolean
   /** The sides for which the load generator was the limit. */
   readonly fullGenerators: LowerBounds
   /** The side with far more failed requests. */
@@ -25,12 +27,13 @@ export const PLAIN_CONDITIONS: PairConditions = {
 
 export function underConditions(
   figure: PairedFigure,
-  { inOtherJvms, isSerial, hasKeptServers = false, fullGenerators }: PairConditions,
+  { inOtherJvms, isSerial, hasKeptServers = false, hasBusyCores = false, fullGenerators }: PairConditions,
 ): PairedFigure {
   const isBounded = figure.kind === 'throughput' && (fullGenerators.baseline || fullGenerators.other)
   const isOfSpeed = figure.kind === 'throughput' || figure.kind === 'time'
   const ofJvms = inOtherJvms ? THRESHOLDS.jvmBias : 0
-  const bias = hasKeptServers ? THRESHOLDS.keptServersBias : ofJvms
+  const ofKept = hasBusyCores && figure.kind === 'time' ? THRESHOLDS.busyLatencyBias : THRESHOLDS.keptServersBias
+  const bias = hasKeptServers ? ofKept : ofJvms
   return {
     ...figure,
     bias: isOfSpeed ? bias : 0,

@@ -21,3 +21,12 @@ test('equal ensembles that keep running rarely get a verdict, despite a steady d
 test('ensembles that keep running show a p99 that is three times lower', async () => {
   expect((await tally(60, keptComparison(0.1, 1 / 3))).verdicts).toBeGreaterThanOrEqual(0.9)
 })
+
+test('on busy cores, equal ensembles rarely get a verdict although their latency often differs by half', async () => {
+  expectSound(await tally(300, keptComparison(0.5, 1, true)))
+  expect((await tally(60, keptComparison(0.5))).verdicts).toBeGreaterThan(0.2)
+})
+
+test('on busy cores, ensembles that keep running show a p99 that is twenty times lower', async () => {
+  expect((await tally(60, keptComparison(0.5, 1 / 20, true))).verdicts).toBeGreaterThanOrEqual(0.9)
+})

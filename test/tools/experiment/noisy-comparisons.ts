@@ -61,7 +61,7 @@ export const comparison =
 
 /** Each side keeps its servers, and with them a steady difference of its own. @param tailRatio of the p99 with snapshots */
 export const keptComparison =
-  (bias: number, tailRatio = 1) =>
+  (bias: number, tailRatio = 1, hasBusyCores = false) =>
   (prng: Prng): Run => {
     const error = (size: number): number => Math.exp((size / Math.SQRT2) * normal(prng))
     const ofServers = new Map(arms.map(({ plan }) => [plan.profiles.storage, error(bias)]))
@@ -79,7 +79,8 @@ export const keptComparison =
         'cycle.p99': 500_000 * own * error(0.4) * (profiles.storage === 'other' ? tailRatio : 1),
       }
     })
-    const [figures = []] = judgeMetrics(asked, trials)
+    const latencyMarks = { p50: 'shared-cores', p99: 'shared-cores' } as const
+    const [figures = []] = judgeMetrics(asked, hasBusyCores ? trials.map((each) => ({ ...each, latencyMarks })) : trials)
     return {
       hasVerdict: figures.slice(0, tailRatio === 1 ? Infinity : 1).some(differs),
       intervals: figures.map(({ interval }) => interval),
