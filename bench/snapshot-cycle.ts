@@ -5,6 +5,7 @@
  *   ZOOKEEPER_HOME=… npm run bench -- snapshot-cycle [--case ZNODES:RATE:SNAP_COUNT[:WRITE_PERCENT] …] [--cycles 2] [--runs 1]
  *     [--only plain|zktune]
  */
+import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -28,6 +29,7 @@ const VALUE_BYTES = 200
 const HEAP_MIB = 2_048
 const LOAD = { sessions: 16, inFlight: 64, valueBytes: VALUE_BYTES, keys: 1_000, warmupSeconds: 1 }
 const WARMUP_SECONDS = 30
+const SETTLING_SECONDS = 15
 /** A server draws its limit from the upper half of snapCount. */
 const WRITES_PER_SNAP_COUNT = 0.75
 const CASES = [
@@ -75,6 +77,9 @@ async function printReference(program: string, each: Case): Promise<void> {
   await site.start(IDS, files, (data) => Promise.resolve(cpSync(tree, data, { recursive: true })))
   const load = { ...LOAD, get: 100 - writePercent, set: writePercent }
   await runLean(program, site.addresses, { ...load, seconds: WARMUP_SECONDS, ratePerSecond: null })
+  // The full load leaves snapshots running, and files in the page cache.
+  await runLean(program, site.addresses, { ...load, seconds: SETTLING_SECONDS, ratePerSecond })
+  execFileSync('sync', ['--file-system', folder])
   const cycleSeconds = (WRITES_PER_SNAP_COUNT * snapCount) / ((ratePerSecond * writePercent) / 100)
   const seconds = Math.ceil(Number(values.cycles) * cycleSeconds)
   const snapshotsMs = (): readonly (readonly string[])[] =>

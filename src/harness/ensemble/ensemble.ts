@@ -107,6 +107,8 @@ export interface ServerControl {
   /** Measures inside a server that serves clients. @throws ZktuneError ServerFailed */
   probe(id: number, kind: ProbeKind): Promise<number>
   footprint(id: number): Promise<ServerFootprint>
+  /** Apache ZooKeeper leaves a snapshot in the page cache, and the system writes it to the disk later. This writes it now. */
+  flushSnapshots(id: number): Promise<void>
   /**
    * Sends a four-letter word to all servers.
    * @returns the answers by server id; empty when there was none in time

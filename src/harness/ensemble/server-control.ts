@@ -12,7 +12,7 @@ import type { LinkRelays } from './link-relay.ts'
 import type { LocalServer } from './local-server.ts'
 import type { ServerProcess } from './local-process.ts'
 import { ProcessPauses } from './process-pauses.ts'
-import { footprintOf } from './server-footprint.ts'
+import { flushSnapshotsOf, footprintOf } from './server-footprint.ts'
 import { SlowSyncs } from './slow-syncs.ts'
 import { pollPauseMs } from './poll-pause.ts'
 
@@ -70,6 +70,10 @@ export class LocalServerControl implements ServerControl {
   footprint(id: number): Promise<ServerFootprint> {
     const { process: server, paths } = this.#serverOf(id)
     return footprintOf(server.pid, paths, this.#options.dataFolder)
+  }
+
+  flushSnapshots(id: number): Promise<void> {
+    return flushSnapshotsOf(this.#serverOf(id).paths, this.#options.dataFolder)
   }
 
   async ask(word: string, timeoutMs: number): Promise<ReadonlyMap<number, string>> {

@@ -1,5 +1,6 @@
 /** The memory and the files of one server of this machine. Both engines name their files `log.…` and `snapshot.…`. */
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs'
+import { open } from 'node:fs/promises'
 import { join } from 'node:path'
 import { proportionalMemoryBytes } from '../../base/io/process-totals.ts'
 import type { ServerFootprint } from './ensemble.ts'
@@ -12,7 +13,7 @@ const BLOCK_BYTES = 4_096
 /** @param dataFolder subfolder with the data of the engine */
 export async function footprintOf(pid: number, paths: ServerPaths, dataFolder: string): Promise<ServerFootprint> {
   const logs = filesIn(join(paths.dataLogDir ?? paths.dataDir, dataFolder), /^log\./)
-  const snapshots = filesIn(join(paths.dataDir, dataFolder), /^snapshot\.(?!.*\.tmp$)/)
+  const snapshots = snapshotsOf(paths, dataFolder)
     .flatMap((path) => statSync(path, { throwIfNoEntry: false }) ?? [])
     .toSorted((one, other) => other.mtimeMs - one.mtimeMs)
   return {
@@ -20,6 +21,18 @@ export async function footprintOf(pid: number, paths: ServerPaths, dataFolder: s
     snapshots: snapshots.map(({ size, mtimeMs }) => ({ bytes: size, ageMs: Date.now() - mtimeMs })),
     memoryBytes: await proportionalMemoryBytes(pid),
   }
+}
+
+/** Waits until the snapshots have reached the disk. A file that a purge deletes meanwhile needs no flush. */
+export async function flushSnapshotsOf(paths: ServerPaths, dataFolder: string): Promise<void> {
+  for (const path of snapshotsOf(paths, dataFolder)) {
+    const file = await open(path, 'r+').catch(() => null)
+    await file?.sync().finally(() => file.close())
+  }
+}
+
+function snapshotsOf({ dataDir }: ServerPaths, dataFolder: string): readonly string[] {
+  return filesIn(join(dataDir, dataFolder), /^snapshot\.(?!.*\.tmp$)/)
 }
 
 export function filesIn(folder: string, pattern: RegExp): readonly string[] {

@@ -29,6 +29,10 @@ export class HostsControl implements ServerControl {
     return await this.#of(id).call('footprint', id)
   }
 
+  async flushSnapshots(id: number): Promise<void> {
+    await this.#of(id).call('flushSnapshots', id)
+  }
+
   async ask(word: string, timeoutMs: number): Promise<ReadonlyMap<number, string>> {
     const answers = await Promise.all(
       this.#parts.map((part) =>

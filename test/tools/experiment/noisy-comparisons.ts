@@ -80,7 +80,10 @@ export const keptComparison =
       }
     })
     const latencyMarks = { p50: 'shared-cores', p99: 'shared-cores' } as const
-    const [figures = []] = judgeMetrics(asked, hasBusyCores ? trials.map((each) => ({ ...each, latencyMarks })) : trials)
+    const [figures = []] = judgeMetrics(
+      asked,
+      hasBusyCores ? trials.map((each) => ({ ...each, latencyMarks })) : trials,
+    )
     return {
       hasVerdict: figures.slice(0, tailRatio === 1 ? Infinity : 1).some(differs),
       intervals: figures.map(({ interval }) => interval),

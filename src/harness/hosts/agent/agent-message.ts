@@ -130,6 +130,7 @@ export interface AgentCalls {
   isRunning(part: string, id: number): Promise<boolean>
   probe(part: string, id: number, kind: ProbeKind): Promise<number>
   footprint(part: string, id: number): Promise<ServerFootprint>
+  flushSnapshots(part: string, id: number): Promise<void>
   allowExit(part: string, id: number): Promise<void>
   pause(part: string, id: number): Promise<void>
   resume(part: string, id: number): Promise<void>

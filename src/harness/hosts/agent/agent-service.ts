@@ -216,6 +216,10 @@ export class AgentService implements AgentCalls {
     return await (await this.#part(part).ensemble).control.footprint(id)
   }
 
+  async flushSnapshots(part: string, id: number): Promise<void> {
+    await (await this.#part(part).ensemble).control.flushSnapshots(id)
+  }
+
   async loseData(part: string, id: number): Promise<void> {
     await (await this.#part(part).ensemble).control.loseData(id)
   }

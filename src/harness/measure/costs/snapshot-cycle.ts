@@ -32,6 +32,8 @@ interface Snapshot {
   readonly server: number
   readonly startMs: number
   readonly durationMs: number
+  /** The time after its end in which it was flushed to the disk. Absent: the system does that when it chooses. */
+  readonly flushMs?: number
 }
 
 export const CYCLE_PHASE = 'measuring a snapshot cycle'
@@ -66,6 +68,8 @@ export function cycleMeasurementMs(plan: RunPlan): number {
 export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]> {
   const { plan, ensemble, control, load, signal } = run
   const { leader, followers } = await settledServers(ensemble, signal)
+  // An earlier snapshot must not delay the requests between snapshots.
+  for (const server of [leader, ...followers]) await control.flushSnapshots(server)
   const recording = new CycleRecording(run, leader)
   const countTransactions = await transactionsSince(control, leader)
   const cores = new CoreUse()
@@ -116,17 +120,20 @@ class CycleRecording {
     this.phases.push(...(await pool.run({ name: CYCLE_PHASE, load, durationMs: wholeMs, intervalMs: INTERVAL_MS })))
   }
 
-  /** A pause of the load would let the queues drain, so one step should cover the whole snapshot. */
+  /**
+   * A pause of the load would let the queues drain, so one step should cover the whole snapshot. The syncs of the log wait when the file
+   * goes to the disk, which the system can put off for half a minute. So that happens at once, and counts as a part of the snapshot.
+   */
   async forceSnapshot(server: number): Promise<void> {
     const { plan, control, signal } = this.#run
     let endMs = Infinity
     const write = async (): Promise<void> => {
       await sleep(LEAD_MS)
-      const durationMs = await untilAborted(control.probe(server, 'snapshot'), signal).finally(
-        () => (endMs = machineMs()),
-      )
+      const durationMs = await untilAborted(control.probe(server, 'snapshot'), signal)
       if (durationMs === null) throw signal.reason
-      this.#forced.push({ server, startMs: endMs - durationMs, durationMs })
+      const writtenMs = machineMs()
+      await control.flushSnapshots(server)
+      this.#forced.push({ server, startMs: writtenMs - durationMs, durationMs, flushMs: machineMs() - writtenMs })
     }
     const keepLoading = async (): Promise<void> => {
       const expectedMs = this.#forced.at(-1)?.durationMs ?? expectedSnapshotMs(plan)
@@ -134,7 +141,7 @@ class CycleRecording {
       while (machineMs() < endMs + TAIL_MS && !signal.aborted)
         await this.load(Math.min(expectedMs / 2 + TAIL_MS, endMs + TAIL_MS - machineMs()))
     }
-    await Promise.all([write(), keepLoading()])
+    await Promise.all([write().finally(() => (endMs = machineMs())), keepLoading()])
   }
 
   /** @returns null if more time between snapshots is needed, unless it is the last try */
@@ -143,10 +150,10 @@ class CycleRecording {
     const endMs = machineMs()
     const events = await this.#run.ensemble.events()
     const snapshots = this.#snapshots(events)
-    const windows = snapshots.map(({ server, startMs, durationMs }): SnapshotWindow => ({
+    const windows = snapshots.map(({ server, startMs, durationMs, flushMs = 0 }): SnapshotWindow => ({
       role: server === this.#leader ? 'leader' : 'other',
       fromMs: startMs,
-      toMs: startMs + durationMs + tailMsOf(durationMs),
+      toMs: startMs + durationMs + flushMs + tailMsOf(durationMs),
       isWhole: startMs >= this.#startMs && startMs + durationMs <= endMs,
     }))
     const durations = snapshots.filter((_, at) => windows[at]?.isWhole === true).map(({ durationMs }) => durationMs)
