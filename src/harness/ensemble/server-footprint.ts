@@ -27,7 +27,11 @@ export async function footprintOf(pid: number, paths: ServerPaths, dataFolder: s
 export async function flushSnapshotsOf(paths: ServerPaths, dataFolder: string): Promise<void> {
   for (const path of snapshotsOf(paths, dataFolder)) {
     const file = await open(path, 'r+').catch(() => null)
-    await file?.sync().finally(() => file.close())
+    try {
+      await file?.sync()
+    } finally {
+      await file?.close()
+    }
   }
 }
 

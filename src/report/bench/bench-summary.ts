@@ -19,6 +19,7 @@ import { throughputClaim } from '../../harness/measure/calibration/throughput-cl
 import { scalingChart } from './charts/search-charts.ts'
 import { thresholdList } from './threshold-text.ts'
 import { commandAfter, facts, group, line, paragraph, tiles, warnings, type Document } from '../document/document.ts'
+import { BUILTIN, BUILTIN_EXPLAINED } from '../document/engine-name.ts'
 import { marked, strong } from '../document/text.ts'
 import { terminalText } from '../document/terminal.ts'
 import type { Style } from '../document/style.ts'
@@ -28,7 +29,6 @@ import { unappliedText } from '../config/gap-text.ts'
 const LINES_MAX = 24
 const COLUMNS_MAX = 80
 const LABEL_WIDTH = 12
-const BUILTIN = 'built-in engine'
 /** Fewer bars show no plateau. */
 const BAR_COUNTS: readonly number[] = [Infinity, 4, 3]
 
@@ -176,7 +176,7 @@ export function subjectText({ plan }: Pick<BenchResult, 'plan'>): string {
 
 /** The subject of a screen says what the built-in engine is, so that its other lines do not have to. */
 export function withEngineExplained(subject: string): string {
-  return subject.replace(BUILTIN, `${BUILTIN} (zktune's server, not Apache)`)
+  return subject.replace(` · ${BUILTIN}`, ` · ${BUILTIN_EXPLAINED}`)
 }
 
 /** Each engine and release among the sides of a comparison. */

@@ -19,7 +19,7 @@ import {
   type Document,
   type Tile,
 } from '../document/document.ts'
-import { withEngineExplained } from '../bench/bench-summary.ts'
+import { BUILTIN_EXPLAINED } from '../document/engine-name.ts'
 import { marked } from '../document/text.ts'
 import { rehearsalDocument, rehearsalHeadline } from './rehearsal-document.ts'
 import { fullLoadPart, staleSentence } from './full-load-text.ts'
@@ -148,7 +148,7 @@ function verifyTiles({ promises, ignored, operations, faults, durationMs, rehear
 }
 
 function runLine({ engine, software, servers, operations, durationMs, seed }: VerifyResult): string {
-  const name = engine === 'builtin' ? withEngineExplained('built-in engine') : (software[0] ?? engine)
+  const name = engine === 'builtin' ? BUILTIN_EXPLAINED : (software[0] ?? engine)
   const count = grouped(operationCount(operations))
   const parts = [
     counted(servers, 'server'),

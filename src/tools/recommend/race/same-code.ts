@@ -37,8 +37,8 @@ export async function priceSameCode(
   survey: Survey,
   cycle: CostResult | undefined,
 ): Promise<RaceRow> {
-  const testNamed = (wanted: string) => comparison.tests.find(({ name }) => name === wanted)
-  const [failures, spikes] = [testNamed('failures'), testNamed(SPIKES.test)]
+  const failures = comparison.tests.find(({ name }) => name === 'failures')
+  const spikes = comparison.tests.find(({ name }) => name === SPIKES.test)
   const costs =
     spikes === undefined || cycle === undefined || cycle.value === null
       ? []
