@@ -48,7 +48,7 @@ export async function runPlan(
 }
 
 function expectedMs(plan: RunPlan, { costs = [], thresholds = [] }: PlanRunOptions): number {
-  const afterMs = costsMs([...costs, ...costsAmong(thresholds)], plan)
+  const afterMs = costsMs([...costs, ...costsAmong(thresholds)], plan, 'run')
   const runMs = STARTUP_MS + stateStartMs(plan) + expectedWarmupMs(plan) + expectedLoadMs(plan) + afterMs
   return statePreparationMs(plan) + plan.repeats * runMs
 }
@@ -74,6 +74,7 @@ async function runOn(
   let isAnnounced = false
   const result = await runBench(plan, {
     ...options,
+    cycleEffort: 'run',
     ...(hosts === null ? {} : { hosts }),
     signal,
     readFacts: copyFacts,

@@ -21,13 +21,21 @@ const SNAPSHOT = { msPerZnode: 0.002, msPerByte: 0.000_004 }
 
 /** Whether the snapshots of this plan can take enough of the time to move a reported percentile. */
 export function hasCostlySnapshots(plan: RunPlan): boolean {
-  const { remote, load, voters, observers, workload } = plan
-  const writeShare = writeShareOf(workload.mix)
-  if (!hasLargeSnapshots(plan) || remote !== null || !hasFixedRate(plan) || writeShare === 0) return false
-  // The other loads choose their rate during the run.
-  if (load.kind !== 'open') return true
-  const intervalMs = snapshotIntervalMs(plan, load.ratePerSecond * writeShare)
-  return ((voters + observers) * expectedSnapshotMs(plan)) / intervalMs >= SHARE_MIN
+  const hasWrites = writeShareOf(plan.workload.mix) > 0
+  if (!hasLargeSnapshots(plan) || plan.remote !== null || !hasFixedRate(plan) || !hasWrites) return false
+  const intervalMs = plannedIntervalMs(plan)
+  return intervalMs === null || snapshotShare(plan, intervalMs) >= SHARE_MIN
+}
+
+/** The length of a cycle; null: the load chooses its rate during the run. */
+export function plannedIntervalMs(plan: RunPlan): number | null {
+  const { load, workload } = plan
+  return load.kind === 'open' ? snapshotIntervalMs(plan, load.ratePerSecond * writeShareOf(workload.mix)) : null
+}
+
+/** The expected share of the time in which some server writes a snapshot. */
+export function snapshotShare(plan: RunPlan, intervalMs: number): number {
+  return ((plan.voters + plan.observers) * expectedSnapshotMs(plan)) / intervalMs
 }
 
 export function hasLargeSnapshots({ state }: Pick<RunPlan, 'state'>): boolean {

@@ -8,7 +8,7 @@ import { RECOVERY_VOTERS_MIN, tickTimeMs, ticksOf } from '../run/recovery.ts'
 import { longestTimeoutMs } from './client-mix.ts'
 import { CYCLE_COSTS, clientCostsOf, costNamed, COSTS, faultCostsOf, type Cost, type CostName } from './cost-metrics.ts'
 import { hasCostlySnapshots, hasFixedRate } from '../../../plan/model/planned-cycle.ts'
-import { cycleMeasurementMs } from './snapshot-cycle.ts'
+import { cycleMeasurementMs, type CycleEffort } from './snapshot-cycle.ts'
 
 const LOADED_MS = 700
 const OUTAGE_MS = 2_000
@@ -82,7 +82,7 @@ export function costsForFlag(flag: boolean | undefined, plan: RunPlan): readonly
 }
 
 /** About how long their measurement takes. */
-export function costsMs(names: readonly CostName[], plan: RunPlan): number {
+export function costsMs(names: readonly CostName[], plan: RunPlan, effort: CycleEffort = 'trial'): number {
   const restartMs = RESTART_MS + stateStartMs(plan) / 2
   const silenceMs = tickTimeMs(plan) * ticksOf(plan, 'syncLimit')
   const timeoutMs = longestTimeoutMs(plan)
@@ -94,7 +94,7 @@ export function costsMs(names: readonly CostName[], plan: RunPlan): number {
     [faultCostsOf('hang'), OUTAGE_MS + silenceMs],
     [clientCostsOf('hang'), RECONNECT_MS + lateMs],
     [['cpu.perRequest'], 0],
-    [CYCLE_COSTS, cycleMeasurementMs(plan)],
+    [CYCLE_COSTS, cycleMeasurementMs(plan, effort)],
     [['restart.withData'], restartMs],
     [['restart.withoutData'], restartMs],
     [names.filter((name) => dependsOnLog(name, plan)), LOG_MS],

@@ -16,7 +16,12 @@ import { settledServers } from '../run/recovery.ts'
 import { CYCLE_COSTS, measuredCost, missingCost, type CostResult, type SnapshotCycle } from './cost-metrics.ts'
 import { cycleLatency, latencyWhere, type SnapshotWindow } from './cycle-latency.ts'
 import { transactionsSince } from './log-growth.ts'
-import { expectedSnapshotMs, snapshotIntervalMs } from '../../../plan/model/planned-cycle.ts'
+import {
+  expectedSnapshotMs,
+  plannedIntervalMs,
+  snapshotIntervalMs,
+  snapshotShare,
+} from '../../../plan/model/planned-cycle.ts'
 
 interface CycleRun {
   readonly plan: RunPlan
@@ -24,8 +29,15 @@ interface CycleRun {
   readonly control: ServerControl
   readonly pool: GeneratorPool
   readonly load: OpenPoolLoad
+  readonly effort: CycleEffort
   readonly signal: AbortSignal
 }
+
+/** A single run has minutes for its cycle. A trial is one of many, and takes only the time that it must. */
+export type CycleEffort = 'run' | 'trial'
+
+/** The servers write their own snapshots during this load, or so many snapshots are forced. */
+type CycleMethod = { readonly loadMs: number } | { readonly snapshots: number; readonly gapMs: number }
 
 /** By `machineMs`. */
 interface Snapshot {
@@ -47,6 +59,12 @@ export const WHOLE_CYCLE_MAX_MS = 10_000
 const SNAPSHOT_TIMES_LEAST = 20
 /** A server draws its limit from the upper half of `snapCount`, so its longest cycle is this multiple of the mean. */
 const LONGEST_CYCLE = 4 / 3
+/** A few stalls decide the p99, so a single run waits up to this long for whole cycles. */
+const RUN_LOAD_MAX_MS = 240_000
+/** If a cycle is longer still, each server writes so many forced snapshots. */
+const RUN_SNAPSHOTS = { each: 2, max: 6 }
+/** Snapshots that take less of the time do not move the p99, so they are not worth these minutes. */
+const RUN_SHARE_MIN = 0.005
 /** From this use of the cores on, a snapshot has to share its core with the load. */
 const BUSY_CORES_SHARE = 0.75
 const INTERVAL_MS = 100
@@ -60,8 +78,23 @@ const INTERVAL_FACTORS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 1, 2, 3, 5, 10, 
 const REPORTED = ['p50', 'p99', 'p999'] as const
 
 /** About how long `measureCycle` takes. */
-export function cycleMeasurementMs(plan: RunPlan): number {
-  return BETWEEN_MS + Math.min(2, plan.voters + plan.observers) * (LEAD_MS + expectedSnapshotMs(plan) + TAIL_MS)
+export function cycleMeasurementMs(plan: RunPlan, effort: CycleEffort): number {
+  const method = cycleMethod(plan, plannedIntervalMs(plan) ?? Infinity, effort)
+  if ('loadMs' in method) return BETWEEN_MS + method.loadMs
+  return BETWEEN_MS + method.snapshots * (LEAD_MS + expectedSnapshotMs(plan) + TAIL_MS + method.gapMs)
+}
+
+export function cycleMethod(plan: RunPlan, intervalMs: number, effort: CycleEffort): CycleMethod {
+  const servers = plan.voters + plan.observers
+  const snapshotMs = expectedSnapshotMs(plan)
+  const longestMs = LONGEST_CYCLE * intervalMs
+  const isThorough = effort === 'run' && snapshotShare(plan, intervalMs) >= RUN_SHARE_MIN
+  if (intervalMs <= WHOLE_CYCLE_MAX_MS) return { loadMs: 2 * Math.max(intervalMs, snapshotMs) }
+  if (isThorough && longestMs <= RUN_LOAD_MAX_MS) return { loadMs: Math.min(2 * intervalMs, RUN_LOAD_MAX_MS) }
+  if (intervalMs <= SNAPSHOT_TIMES_LEAST * snapshotMs) return { loadMs: longestMs }
+  return isThorough
+    ? { snapshots: Math.min(RUN_SNAPSHOTS.each * servers, RUN_SNAPSHOTS.max), gapMs: BETWEEN_MS }
+    : { snapshots: Math.min(2, servers), gapMs: 0 }
 }
 
 /** @throws ZktuneError ServerFailed, Timeout or Interrupted */
@@ -81,10 +114,15 @@ export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]
   if (transactions === 0) return missing('the load has no writes, so the servers write no snapshot')
   const perSecond = (load.ratePerSecond * transactions) / Math.max(1, PhaseFigures.operationsIn(recording.phases))
   const intervalMs = snapshotIntervalMs(plan, perSecond)
-  if (intervalMs <= WHOLE_CYCLE_MAX_MS) await recording.load(2 * Math.max(intervalMs, expectedSnapshotMs(plan)))
-  else if (intervalMs <= SNAPSHOT_TIMES_LEAST * expectedSnapshotMs(plan))
-    await recording.load(LONGEST_CYCLE * intervalMs)
-  else for (const server of [leader, ...followers.slice(0, 1)]) await recording.forceSnapshot(server)
+  const method = cycleMethod(plan, intervalMs, run.effort)
+  if ('loadMs' in method) await recording.load(method.loadMs)
+  else {
+    const servers = [leader, ...followers]
+    for (let count = 0; count < method.snapshots && !signal.aborted; count++) {
+      await recording.forceSnapshot(servers[count % servers.length] ?? leader)
+      if (method.gapMs > 0) await recording.load(method.gapMs)
+    }
+  }
   for (let tries = 1; ; tries++) {
     signal.throwIfAborted()
     const costs = await recording.costs(intervalMs, tries === BETWEEN_TRIES)

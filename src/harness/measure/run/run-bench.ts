@@ -16,6 +16,7 @@ import { bottleneckOf } from '../bottleneck/bottleneck.ts'
 import { withCounters } from '../bottleneck/with-counters.ts'
 import { costNamed, type CostName } from '../costs/cost-metrics.ts'
 import { OutageCosts } from '../costs/outage-costs.ts'
+import type { CycleEffort } from '../costs/snapshot-cycle.ts'
 import { checkCosts } from '../costs/planned-costs.ts'
 import { forFullState } from '../costs/scaled-costs.ts'
 import { leadingCopy } from '../../../plan/workload/load/copy-check.ts'
@@ -98,6 +99,8 @@ export interface RunBenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit
   readonly failover?: boolean
   /** Measured after all phases, in addition to those that the thresholds name. Default: none. */
   readonly costs?: readonly CostName[]
+  /** Default: `trial`. */
+  readonly cycleEffort?: CycleEffort
   /** Measures after all phases how fast clients connect. Default false. */
   readonly connections?: boolean
   /** With it, further sessions check at full load what clients see. */
@@ -479,6 +482,7 @@ async function measure(
     knee,
     places,
     costs: options.costs ?? [],
+    cycleEffort: options.cycleEffort,
     pacing: options.pacing,
     hasColdJvms: options.hasColdJvms,
     hostUse: options.hosts?.watchUse() ?? null,

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { cycleMethod } from '../../../../src/harness/measure/costs/snapshot-cycle.ts'
+import type { RunPlan } from '../../../../src/plan/model/plan.ts'
+import { RESULT } from '../../../report/bench/bench-example.ts'
+
+/** Three servers with values of 200 bytes. */
+function planWith(znodes: number) {
+  const tree = { from: 'counters', znodes, pathBytes: 40, valueBytes: 200, ephemerals: 0, keepsValueSizes: false }
+  return { ...RESULT.plan, state: { tree } } as RunPlan
+}
+
+test.each([
+  [50, { loadMs: 100_000 }],
+  [150, { loadMs: 240_000 }],
+  [180, { loadMs: 240_000 }],
+  [300, { snapshots: 6, gapMs: 4_000 }],
+])('a single run measures a cycle of %i s with %o', (seconds, method) => {
+  expect(cycleMethod(planWith(300_000), 1_000 * seconds, 'run')).toEqual(method)
+})
+
+test('a trial forces two snapshots instead of waiting for minutes', () => {
+  expect(cycleMethod(planWith(300_000), 150_000, 'trial')).toEqual({ snapshots: 2, gapMs: 0 })
+})
+
+test('a single run does not wait for snapshots that are too short to move the p99', () => {
+  expect(cycleMethod(planWith(50_000), 150_000, 'run')).toEqual({ snapshots: 2, gapMs: 0 })
+})
