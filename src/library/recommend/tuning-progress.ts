@@ -49,6 +49,10 @@ export class TuningProgress {
   /** Null before the race. */
   #stepNote: string | null = null
   #recentMs: readonly number[] = []
+  /** Without the single trials of today's servers, which take many times as long as those of a pair. */
+  #recentPairedMs: readonly number[] = []
+  /** See `TuningStage`. */
+  #addedMs = 0
   /** The number of the trial with which this stage should end. */
   #expected: number | null = null
   /** The trials of the later stages. */
@@ -98,6 +102,7 @@ export class TuningProgress {
     switch (stage.kind) {
       case 'objective':
         this.#metric = stage.metric
+        this.#addedMs = stage.addedMs
         return
       case 'candidate':
         this.#stepNote = `Trying: ${stage.label}.`
@@ -148,6 +153,8 @@ export class TuningProgress {
     if (record.check?.known?.test === 'failures') this.#surveyMs &&= 0
     this.#tookMs += record.tookMs
     this.#recentMs = [...this.#recentMs, record.tookMs].slice(-RECENT_TRIALS)
+    if (record.check?.known?.name !== null)
+      this.#recentPairedMs = [...this.#recentPairedMs, record.tookMs].slice(-RECENT_TRIALS)
     if (record.check === undefined) this.#start ??= record.configuration
     const { outcome } = record
     const value =
@@ -176,17 +183,21 @@ export class TuningProgress {
 
   #leftText(): string {
     if (this.#recentMs.length < TRIALS_AT_LEAST) return ''
-    if (this.#expected === null)
-      return this.#surveyMs === undefined ? '' : `, about ${estimateText(this.#surveyMs + this.#closingMs())} left`
+    // The calibration and the warm-up use the budget too, although they are no trials.
+    const spentMs = Math.max(this.#tookMs, performance.now() - this.#startMs)
+    if (this.#expected === null) {
+      if (this.#surveyMs === undefined) return ''
+      const plannedMs = this.#surveyMs + this.#addedMs + this.#closingMs()
+      return `, about ${estimateText(Math.min(plannedMs, Math.max(0, this.#limitMs - spentMs)))} left`
+    }
     // A candidate that is beyond its usual trials needs a few more pairs.
     const trials = Math.min(
       Math.max(TRIALS_AT_LEAST, this.#expected - this.trials) + this.#laterTrials,
       Math.max(0, (this.#limit ?? Infinity) - this.trials),
     )
+    const timesMs = this.#recentPairedMs.length > 0 ? this.#recentPairedMs : this.#recentMs
     // At first the shortest, because a trial with a warm-up takes ten times as long.
-    const trialMs = this.#recentMs.length < RECENT_TRIALS ? Math.min(...this.#recentMs) : median([...this.#recentMs])
-    // The calibration and the warm-up use the budget too, although they are no trials.
-    const spentMs = Math.max(this.#tookMs, performance.now() - this.#startMs)
+    const trialMs = timesMs.length < RECENT_TRIALS ? Math.min(...timesMs) : median([...timesMs])
     // The time of the closing steps includes their trials.
     const expectedMs =
       this.#closingFromMs === null

@@ -44,3 +44,24 @@ test('says how long a search takes that can confirm more than very large gains',
   expect(linesOf({ kind: 'time', ms: 12_000 }, 10)).toContain(advice)
   expect(linesOf({ kind: 'time', ms: 60_000 }, 20)).not.toContain(advice)
 })
+
+test('the time left includes the pairs of a busy ensemble, and does not take its long first trials for pairs', () => {
+  const lines: string[] = []
+  const terminal = { isInteractive: false, hasColour: false, hasUnicode: false, columns: 80 }
+  const progress = new Progress({ terminal, write: (text) => lines.push(text), nowMs: () => 0 })
+  const told = new TuningProgress(progress, 'all.opsPerSecond', { kind: 'trials', count: 99 }, () => 480_000, 60_000)
+  const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 900 }, steady: true } as const
+  const ofToday = { check: { load: 'full', known: { test: 'full', name: null, settings: {}, costs: [] } } } as const
+  const trial = (seconds: number, fields = {}): string => {
+    const request = { purpose: 'check', configuration: new Map(), fraction: 1, ...fields } as const
+    told.onRecord({ ...request, number: told.trials + 1, outcome, startedAt: '', tookMs: 1_000 * seconds }, false)
+    return lines.at(-1) ?? ''
+  }
+  for (const seconds of [60, 40, 70, 10]) trial(seconds, ofToday)
+  told.onStage({ kind: 'objective', metric: 'all.opsPerSecond', addedMs: 300_000 })
+  expect(trial(6)).toContain('about 14 min left')
+  trial(85, ofToday)
+  told.onStage({ kind: 'candidate', label: 'a change', trials: 22, laterTrials: 0 })
+  trial(60)
+  expect(trial(60)).toContain('about 10 min left')
+})

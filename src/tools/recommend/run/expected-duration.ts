@@ -65,6 +65,12 @@ export function surveyMsOf(plan: RunPlan): number {
   return RESTART_MS + stateStartMs(plan) + plan.warmupMs + plan.durationMs + costsMs(costs, plan)
 }
 
+/** The time for one change in peak throughput, which a load close to the capacity adds. It includes the limits of the result. */
+export function capacityChangeMs(plan: RunPlan, task: RecommendTask): number {
+  const startsMs = task.keepsEnsembles === true ? 2 * newServersTrialMs(plan) : 0
+  return startsMs + TRIALS_EACH * pairedTrialMs(plan, task) + RECOVERY_STARTS * stateStartMs(plan)
+}
+
 export function expectedTrials(candidates: readonly Candidate[]): number {
   const ofSpeed = ({ isLikely }: Candidate): number => (isLikely === true ? TRIALS_FOR_GAIN : TRIALS_EACH)
   return candidates

@@ -88,8 +88,8 @@ interface TransferOptions {
 }
 
 export type TuningStage =
-  /** The race begins, with the metric of its objective. */
-  | { readonly kind: 'objective'; readonly metric: string }
+  /** The race begins, with the metric of its objective. `addedMs` is the time that a busy ensemble adds to the expected run. */
+  | { readonly kind: 'objective'; readonly metric: string; readonly addedMs: number }
   /** About how many trials this candidate and the later ones need. */
   | {
       readonly kind: 'candidate'

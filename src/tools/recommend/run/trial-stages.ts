@@ -33,7 +33,14 @@ import {
   type RunTrial,
   type TrialRequest,
 } from '../trials/trial-log.ts'
-import { ADVICE_SURVEYS, expectedTrialMs, newServersTrialMs, shownCosts, surveyMsOf } from './expected-duration.ts'
+import {
+  ADVICE_SURVEYS,
+  capacityChangeMs,
+  expectedTrialMs,
+  newServersTrialMs,
+  shownCosts,
+  surveyMsOf,
+} from './expected-duration.ts'
 import { candidatesForProduction, isOnlySlow, raceRemedies, surveyLoads, type Surveyor } from './for-production.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { runRace } from './run-race.ts'
@@ -124,7 +131,8 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
   const needsStart =
     loads === null || isBusy(loads) || task.hasAskedKnobs === true || hasSlo || Object.keys(loads.metrics).length === 0
   const atFull = todaysTrials(surveyLog.valid, 'full').at(-1)?.outcome
-  options.onStage?.({ kind: 'objective', metric: metricName(objective.metric) })
+  const addedMs = loads !== null && isBusy(loads) ? capacityChangeMs(start, task) : 0
+  options.onStage?.({ kind: 'objective', metric: metricName(objective.metric), addedMs })
   const race = await runRace({
     space,
     objective,
