@@ -6,6 +6,7 @@ import { releaseText } from '../../config/catalogue/release.ts'
 import { isUntested } from '../../tools/compare/arm.ts'
 import { benchCommand, connectFlags, ON_APACHE } from '../../plan/profiles/command-flags.ts'
 import { runsOnApache } from '../../plan/model/plan-traits.ts'
+import { hasCostlySnapshots } from '../../plan/model/planned-cycle.ts'
 import {
   CONCLUSIVE_PAIRS_MAX,
   MAX_TIME_DEFAULT_MS,
@@ -60,6 +61,9 @@ export function nextComparison(result: CompareResult, hasApache: boolean): Docum
   if (comparisons.every((each) => needsNoVerdict(result, each))) return rolloutStep(result)
   if (!canMove(result) && comparisons.every(isCalculated)) return rolloutStep(result)
   if (comparisons.every((each) => isUntested(each) || isDecidedByErrors(result, each))) return null
+  // More pairs would take hours, and could only find noise.
+  const areEqual = comparisons.every(({ differences }) => differences.length === 0)
+  if (areEqual && arms.every(({ plan }) => hasCostlySnapshots(plan))) return null
   const [basis] = comparisons.flatMap(({ figures }) => figures.filter(saysNothing)).map((each) => each.basis)
   if (basis?.kind === 'shared-cores' && basis.obstacle !== 'busy-machine')
     return commandAfter('Next, with a machine for each server:', compareCommand(result, { '--hosts': 'hosts.ini' }))
