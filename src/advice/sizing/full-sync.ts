@@ -1,4 +1,5 @@
 /** The time in which a server without data copies the tree from the leader. initLimit x tickTime must cover it. */
+import { durationText } from '../../base/kernel/duration-text.ts'
 
 /** Includes reading the tree into the heap and writing a snapshot. A busy machine or a slow network is no faster. */
 const COPY_BYTES_PER_MS = 20_000
@@ -12,6 +13,12 @@ export const SNAPSHOT_ZNODE_BYTES = 76
 
 export function fullSyncMs(snapshotBytes: number): number {
   return snapshotBytes / COPY_BYTES_PER_MS
+}
+
+/** The speed is an assumption, so every sentence with this time states it. */
+export function fullSyncText(syncMs: number): string {
+  const speed = `${COPY_BYTES_PER_MS / 1_000} MB/s`
+  return `At an assumed ${speed}, an empty server copies the tree in about ${durationText(Math.ceil(syncMs), 2)}.`
 }
 
 /** The largest tree for this value of initLimit x tickTime. */

@@ -5,7 +5,7 @@ import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
 import { connectionLimitFor } from '../../advice/sizing/connections.ts'
 import { clientsPerServer, fullSyncMsIn, openFilesPerServer } from '../../advice/sizing/demand.ts'
-import { INIT_MARGIN, initLimitMsFor } from '../../advice/sizing/full-sync.ts'
+import { fullSyncText, INIT_MARGIN, initLimitMsFor } from '../../advice/sizing/full-sync.ts'
 import { fileLimitFor } from '../../advice/sizing/open-files.ts'
 import { serverCount } from '../../advice/sizing/provision.ts'
 import { isExceeded } from '../../advice/sizing/room.ts'
@@ -106,7 +106,7 @@ export function initLimitAdvice(input: AdviceInput): Advice | null {
     key,
     today: todayOf(input.today, key),
     calculated,
-    why: `A server without data needs about ${durationText(Math.ceil(syncMs), 2)} to copy the tree. The limit is ${INIT_MARGIN} times that and at least ${durationText(initLimitMsFor(0))}, in ticks of ${durationText(tickTime)}.`,
+    why: `${fullSyncText(syncMs)} The limit is ${INIT_MARGIN} times that and at least ${durationText(initLimitMsFor(0))}, in ticks of ${durationText(tickTime)}.`,
     restsOn: periodsOf(production, TREE_FACTS),
   } as const
   if (initLimit === null) return { size: { ...size, verdict: 'unknown' } }

@@ -1,8 +1,8 @@
-import { durationText } from '../../base/kernel/duration-text.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { sizeText } from '../../base/text/numbers.ts'
 import { diskDemand, fullSyncMsIn, treeIn } from '../../advice/sizing/demand.ts'
 import { PURGE_HOURS } from '../../advice/sizing/disk.ts'
+import { fullSyncText } from '../../advice/sizing/full-sync.ts'
 import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../advice/sizing/provision.ts'
 import { keptBytesOn } from '../../advice/sizing/room.ts'
 import type { Sizing } from './sizing.ts'
@@ -28,7 +28,7 @@ export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommend
       if (treeIn(production) === null) return 'Even a small tree needs this much space.'
       return `The files take ${sizeText(keptBytesOn(key, production, recommended) ?? 0)} before a purge.`
     case 'initLimit':
-      return `A server without data needs about ${durationText(Math.ceil(fullSyncMsIn(production) ?? 0), 2)} to copy the tree.`
+      return `${fullSyncText(fullSyncMsIn(production) ?? 0)} The cost: a longer wait for a new leader that hangs.`
     default:
       return 'The clients of a failed server need headroom on the others.'
   }

@@ -51,7 +51,7 @@ const TOO_SMALL: Readonly<Partial<Record<CalculatedSize['key'], string>>> = {
   [VOLUME_KEY]: 'the current size is too small for the snapshots and logs',
   [LOG_VOLUME_KEY]: 'the current size is too small for the transaction logs',
   [PURGE_KEY]: 'with the current value, too many old snapshots pile up between two purges',
-  initLimit: 'the current limit is too short to copy the data',
+  initLimit: 'the current limit may be too short to copy the data',
   maxClientCnxns: 'the current limit leaves no room for the clients of a failed server',
   maxCnxns: 'the current limit leaves no room for the clients of a failed server',
   size: 'the ensemble has too few voters to survive the required failures',

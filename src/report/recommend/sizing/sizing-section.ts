@@ -107,11 +107,13 @@ export function shortSizesText(sizing: Sizing, except?: CalculatedSize['key']): 
     verdict === 'too-small' && !covered.includes(key) ? key : [],
   )
   const small = keys
-    .filter((key) => key !== 'size' && key !== PURGE)
+    .filter((key) => key !== 'size' && key !== PURGE && key !== 'initLimit')
     .map((key) => (key === 'container.openFiles' ? `limit of ${sizeName(key)}` : sizeName(key)))
   return [
     keys.includes('size') && 'The ensemble has too few voters',
     small.length > 0 && `The ${listed(small)} ${small.length === 1 ? 'is' : 'are'} too small`,
+    // The speed of the copy is an assumption.
+    keys.includes('initLimit') && 'The initLimit may be too short',
     keys.includes(PURGE) && 'Old snapshots pile up on the disk',
   ]
     .filter((sentence) => sentence !== false)

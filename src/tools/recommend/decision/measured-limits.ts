@@ -93,7 +93,7 @@ function sessionBounds(server: WrittenSettings, { failoverMs }: MeasuredTimes): 
     const current = from === null || Number(from) < 0 ? ticks * tickMs : Number(from)
     const needed = Math.ceil((failoverMs * margin) / tickMs) * tickMs
     if (current >= needed) return
-    const why = `after the loss of its leader the ensemble accepted no writes for ${Math.round(failoverMs)} ms; this is ${margin} times that, in whole ticks`
+    const why = `after a crash of the leader, the test servers accepted no writes for ${Math.round(failoverMs)} ms. A session must outlast that, so this limit is ${margin} times as long`
     settings.push({ key, from, to: String(needed), why, basis: 'measured' })
   }
   bound('minSessionTimeout', 2, MIN_SESSION_MARGIN)
