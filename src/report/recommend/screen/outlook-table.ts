@@ -51,7 +51,7 @@ export function outlookTable(
     trials !== null && figure.metric === USED_CAPACITY ? usedShareRow(figure, trials) : comparedRow(figure)
   const rows = [
     ...figures.filter(isOfSpeed).map(speedRow),
-    ...sizes.filter(isShown).map(sizeRow),
+    ...sizes.filter(isShown).map((size) => sizeRow(size, trials === null)),
     ...figures.filter((each) => !isOfSpeed(each)).map(comparedRow),
   ]
   const shown = rows
@@ -107,9 +107,11 @@ function isShown({ key, recommended, verdict, today }: OutlookSize): boolean {
   return MAIN_SIZES.includes(key) || isToCheck || (verdict === 'too-small' && recommended === today)
 }
 
-function sizeRow(size: OutlookSize): Row {
+/** @param isCalculated without trials, the heap and the memory are the answer, even if today's values are unknown */
+function sizeRow(size: OutlookSize, isCalculated: boolean): Row {
   const { key, today, recommended, isLowerBound, verdict, sources } = size
   const least = isLowerBound === true && today === null ? 'at least ' : ''
+  const isAnswer = isCalculated && isLowerBound !== true && MAIN_SIZES.includes(key)
   const unchanged = verdict === 'too-small' ? 'optional' : 'same'
   return {
     name: sizeName(key),
@@ -117,7 +119,7 @@ function sizeRow(size: OutlookSize): Row {
     recommended: recommended === today ? unchanged : `${least}${sizeValue(key, recommended)}`,
     remark: verdict === 'unknown' && today !== null ? 'not verified' : sizeVerdictText(size),
     sources,
-    isEssential: (today !== null && recommended !== today) || verdict === 'too-small',
+    isEssential: (recommended !== today && (today !== null || isAnswer)) || verdict === 'too-small',
   }
 }
 

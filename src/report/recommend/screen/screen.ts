@@ -47,13 +47,16 @@ import { fileSpeedOf, fileSpeedText, withoutFileSpeed } from './file-speed.ts'
 import { headlineGain, shownOutlook } from './headline.ts'
 import { needsOf, newServersScreen } from './new-servers-screen.ts'
 import { newFigures, outlookTable, type OutlookRows } from './outlook-table.ts'
-import { positionLists, type PositionDetail } from './positions.ts'
+import { advisedChanges, positionLists, type PositionDetail } from './positions.ts'
 import { pricedChoices } from './priced-choices.ts'
 import { apacheHint, raceTable, shownRows, type RowDetail } from './race-table.ts'
 import { remedyList } from './remedies.ts'
 import { targetSections } from './targets.ts'
 
 export const SCREEN = { lines: 40, columns: 80 } as const
+
+/** Up to so many recommended changes all keep their reason and their cost, even if the screen then scrolls. */
+const FEW_CHANGES = 3
 
 export interface ScreenParts {
   /** Null without a file of the user. */
@@ -125,7 +128,8 @@ export function screenOf(recommendation: Recommendation, parts: ScreenParts): Do
     if (lines.length <= SCREEN.lines) break
     detail = { ...detail, ...cut }
   }
-  return screenWith(recommendation, parts, detail)
+  const hasFewChanges = advisedChanges(recommendation).length <= FEW_CHANGES
+  return screenWith(recommendation, parts, hasFewChanges ? { ...detail, recommended: Infinity } : detail)
 }
 
 function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: Detail): Document {
