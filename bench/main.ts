@@ -45,6 +45,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'a purge and the compact watch manager on a plain Apache server with a large tree',
     load: () => import('./large-changes.ts'),
   },
+  'init-limit': {
+    about: 'a longer initLimit on plain Apache servers that copy a large tree over a slow link',
+    load: () => import('./init-limit.ts'),
+  },
   'stale-reads': {
     about: 'stale reads after sync on plain Apache servers, counted with kazoo',
     load: () => import('./stale-reads/main.ts'),

@@ -32,13 +32,7 @@ const WARMUP_SECONDS = 30
 const SETTLING_SECONDS = 15
 /** A server draws its limit from the upper half of snapCount. */
 const WRITES_PER_SNAP_COUNT = 0.75
-const CASES = [
-  '300000:300:12000',
-  '300000:1000:40000',
-  '1000000:300:12000',
-  '1000000:1000:40000',
-  '1000000:1000:120000',
-]
+const CASES = ['300000:500:20000', '300000:3000:100000', '1000000:500:20000', '1000000:3000:100000']
 
 const { values } = parseArgs({
   options: {
