@@ -65,5 +65,6 @@ function missedSnapshotsText(result: BenchResult): string {
   if (phase === undefined || writesPerSecond === 0 || !hasCostlySnapshots(plan)) return ''
   const intervalMs = snapshotIntervalMs(plan, writesPerSecond)
   if ((1_000 * phase.seconds) / boots.length >= intervalMs) return ''
-  return `This run was too short for a snapshot cycle, which takes about ${durationText(intervalMs, 2)}, so the real p99 can be much higher. Add --costs to measure it.`
+  const hint = result.partial ? '' : ' Add --costs to measure it.'
+  return `This run was too short for a snapshot cycle, which takes about ${durationText(intervalMs, 2)}, so the real p99 can be much higher.${hint}`
 }

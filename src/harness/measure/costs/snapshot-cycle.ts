@@ -90,7 +90,9 @@ export function cycleMethod(plan: RunPlan, intervalMs: number, effort: CycleEffo
   const longestMs = LONGEST_CYCLE * intervalMs
   const isThorough = effort === 'run' && snapshotShare(plan, intervalMs) >= RUN_SHARE_MIN
   if (intervalMs <= WHOLE_CYCLE_MAX_MS) return { loadMs: 2 * Math.max(intervalMs, snapshotMs) }
-  if (isThorough && longestMs <= RUN_LOAD_MAX_MS) return { loadMs: Math.min(2 * intervalMs, RUN_LOAD_MAX_MS) }
+  // Only an estimate can use the snapshot time of production.
+  if (isThorough && longestMs <= RUN_LOAD_MAX_MS && productionSnapshotMs(plan) === 0)
+    return { loadMs: Math.min(2 * intervalMs, RUN_LOAD_MAX_MS) }
   if (intervalMs <= SNAPSHOT_TIMES_LEAST * snapshotMs) return { loadMs: longestMs }
   return isThorough
     ? { snapshots: Math.min(RUN_SNAPSHOTS.each * servers, RUN_SNAPSHOTS.max), gapMs: BETWEEN_MS }
@@ -129,6 +131,11 @@ export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]
     if (costs !== null) return costs
     await recording.load(BETWEEN_MS)
   }
+}
+
+/** 0 if it is unknown. */
+function productionSnapshotMs({ production }: RunPlan): number {
+  return production?.longestSnapshotMs?.value ?? 0
 }
 
 function tailMsOf(snapshotMs: number): number {
@@ -198,7 +205,7 @@ class CycleRecording {
     if (durations.length === 0) return missing('the servers have reported no snapshot')
     const servers = plan.voters + plan.observers
     const measuredMs = mean(durations)
-    const productionMs = plan.production?.longestSnapshotMs?.value ?? 0
+    const productionMs = productionSnapshotMs(plan)
     const isOfProduction = productionMs > 0 && this.#forced.length > 0
     const snapshotMs = isOfProduction ? productionMs : measuredMs
     // A longer snapshot delays as many requests as several of the measured ones.

@@ -25,3 +25,8 @@ test('a trial forces two snapshots instead of waiting for minutes', () => {
 test('a single run does not wait for snapshots that are too short to move the p99', () => {
   expect(cycleMethod(planWith(50_000), 150_000, 'run')).toEqual({ snapshots: 2, gapMs: 0 })
 })
+
+test('a single run estimates a long cycle if production tells the time of its snapshots', () => {
+  const plan = { ...planWith(300_000), production: { longestSnapshotMs: { value: 9_000 } } } as RunPlan
+  expect(cycleMethod(plan, 150_000, 'run')).toEqual({ snapshots: 6, gapMs: 4_000 })
+})
