@@ -13,8 +13,12 @@ import type { Sizing } from './sizing.ts'
 interface SnapshotPace extends Omit<ReturnType<typeof snapCountFor>, 'allowed'> {
   readonly snapshotBytes: number
   readonly intervalMs: number
+  /** A server skips a snapshot while the previous one is running, so it would write fewer than calculated. */
+  readonly isTooFrequent: boolean
 }
 
+/** Plain servers on two cores wrote 60 to 150 MB/s. */
+const SNAPSHOT_BYTES_PER_MS = 100_000
 /** With snapshots this rare, a higher `snapCount` saves too little to mention. */
 const RARE_MS = 15 * 60_000
 
@@ -30,7 +34,14 @@ export function snapshotPaceOf(sizing: Sizing): SnapshotPace | null {
   )
   // A value below the default has its own advice.
   const isWorthMentioning = intervalMs < RARE_MS && limits.snapCount >= defaultNumber('snapCount')
-  return { snapshotBytes: data.snapshotBytes, intervalMs, today, chosen: isWorthMentioning ? chosen : null }
+  const isTooFrequent = intervalMs < data.snapshotBytes / SNAPSHOT_BYTES_PER_MS
+  return {
+    snapshotBytes: data.snapshotBytes,
+    intervalMs,
+    isTooFrequent,
+    today,
+    chosen: isWorthMentioning ? chosen : null,
+  }
 }
 
 /** Whether the volumes hold the logs of this `snapCount`. */

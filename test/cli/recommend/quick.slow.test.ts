@@ -246,3 +246,29 @@ test('a large tree gets the frequency of its snapshots, and the saving and the c
     /snapshot of about \d+ MiB every 50 s.* With snapCount=500000, .* instead of 548 GiB a day\. A restart would take about 2 s longer/,
   )
 })
+
+test.each([
+  ['1500', false],
+  ['23600', true],
+])(
+  'at %s writes per second, the doubt that a server can write all its snapshots is shown: %s',
+  async (writes, isShown) => {
+    const folder = folderWith({ 'zoo.cfg': PURGED })
+    const flags = ['--tree', '2000000x256B', '--average-writes', writes, '--output', join(folder, 'out')]
+    const { stdout } = await zktune('recommend', join(folder, 'zoo.cfg'), '--quick', ...flags)
+    expect(stdout.replaceAll(/\s+/g, ' ').includes('It then skips snapshots')).toBe(isShown)
+  },
+)
+
+test('a calculated answer keeps the heap and the memory on a full screen', async () => {
+  const flags = ['--tree', '1000000x1KiB', '--average-writes', '300', '--volume', '50GiB']
+  const { stdout } = await zktune(
+    'recommend',
+    'examples/zoo.cfg',
+    '--quick',
+    ...flags,
+    '--output',
+    join(folderWith({}), 'out'),
+  )
+  expect(stdout).toMatch(/^heap +unknown +[\d,]+ MiB\nmemory +unknown +[\d,]+ MiB$/m)
+})

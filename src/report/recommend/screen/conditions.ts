@@ -133,12 +133,15 @@ export function snapshotPaceText(recommendation: Recommendation): string {
       ? null
       : snapshotPaceOf(sizing)
   if (pace === null) return ''
-  const { snapshotBytes, intervalMs, today, chosen } = pace
+  const { snapshotBytes, intervalMs, isTooFrequent, today, chosen } = pace
   const isChanged = listedChanges(recommendation).some(({ key }) => key === 'snapCount' || key === 'snapSizeLimitInKb')
   const often = `${isChanged ? 'After these changes, each' : 'Each'} server writes a snapshot of about ${sizeText(snapshotBytes)} every ${durationText(intervalMs, 2)}`
-  if (chosen === null) return `${often}.`
+  const skips = isTooFrequent
+    ? ' A server may not manage that pace. It then skips snapshots, and writes less than calculated.'
+    : ''
+  if (chosen === null) return `${often}.${skips}`
   const written = insteadOf(sizeText(chosen.writtenBytesPerDay), sizeText(today.writtenBytesPerDay))
-  return `${often}, which can delay requests. With snapCount=${chosen.snapCount}, that would happen every ${durationText(chosen.intervalFactor * intervalMs, 2)}, and it would write ${written} a day. A restart would take about ${durationText(chosen.restartMs, 1)} longer, at an assumed speed. Trials with --engine apache measure both effects.`
+  return `${often}, which can delay requests.${skips} With snapCount=${chosen.snapCount}, that would happen every ${durationText(chosen.intervalFactor * intervalMs, 2)}, and it would write ${written} a day. A restart would take about ${durationText(chosen.restartMs, 1)} longer, at an assumed speed. Trials with --engine apache measure both effects.`
 }
 
 /** Empty if a heap or a collector has raced, and without JVMs. */

@@ -52,6 +52,7 @@ test('the answer opens with the spikes of snapshots, and not with a peak through
   expect(made.filter((line) => line.startsWith('snapCount='))).toHaveLength(1)
   expect(screen).toMatch(/^Set initLimit[^:]*:[^:]*With all changes: p99 with snapshots [\d.]+ instead of \d+ ms/)
   expect(screen).toMatch(/restart time/)
+  expect(screen).toMatch(/initLimit=24 \(was 10\): At an assumed 20 MB\/s/)
   expect(recommendation.race.rows.find(({ candidate }) => candidate.name === 'no-worker-pools')?.pairs).toEqual([])
 })
 
