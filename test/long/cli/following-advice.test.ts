@@ -13,6 +13,8 @@ const FOLDER = join(ROOT, 'my cluster')
 /** A suggested command may take an hour. It counts as working if it measures for this long and then ends with Ctrl-C. */
 const PATIENCE_MS = 12_000
 const MEASURES = /^zktune (bench|compare|recommend|rerun|verify) /
+/** A sentence can start with the name of the program too. */
+const SENTENCE = /^zktune (knows|cannot|has) /
 const SHORT = '--duration 500ms --warmup 100ms'
 
 mkdirSync(FOLDER)
@@ -45,7 +47,8 @@ async function paste(command: string, patienceMs = 240_000): Promise<Pasted> {
 
 /** @returns the commands */
 async function follow(text: string): Promise<readonly string[]> {
-  const commands = [...new Set(text.match(/(?<=^|: )(?:zktune [a-z]+|patch)(?: .*)?$/gm))]
+  const lines = [...new Set(text.match(/(?<=^|: )(?:zktune [a-z]+|patch)(?: .*)?$/gm))]
+  const commands = lines.filter((line) => !SENTENCE.test(line))
   for (const command of commands) {
     const { code, stderr } = await paste(command, MEASURES.test(command) ? PATIENCE_MS : undefined)
     expect(command.startsWith('zktune lint') ? [0, 1] : [0, 130], `${command}\n${stderr}`).toContain(code)

@@ -7,7 +7,8 @@ import { benchOnHosts, expectNothingLeft } from '../../../integration/harness/ho
 import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'
 import { has } from '../../../support/machine.ts'
 
-const LOAD = ['--rate', '100', '--duration', '1s', '--warmup', '0', '--servers', '3']
+/** The tree is large enough for the latency over a snapshot cycle, but the run is too short for its p99.9. */
+const LOAD = ['--tree', '20000x1KiB', '--rate', '1000', '--duration', '1s', '--warmup', '0', '--servers', '3']
 
 test.runIf(has('iproute2', 'network namespaces')).each(['builtin', 'apache'])(
   '%s: measures every cost on other hosts',
@@ -19,7 +20,8 @@ test.runIf(has('iproute2', 'network namespaces')).each(['builtin', 'apache'])(
     expect([await run.ended, run.stderr]).toEqual([0, expect.any(String)])
     const costs = (JSON.parse(run.stdout) as BenchResult).boots[0]?.costs ?? []
     expect(costs).toHaveLength(COSTS.length)
-    expect(costs.filter(({ value, unit }) => value === null || (value === 0 && unit !== 'percent'))).toEqual([])
+    const expected = costs.filter(({ metric }) => metric !== 'cycle.p999')
+    expect(expected.filter(({ value, unit }) => value === null || (value === 0 && unit !== 'percent'))).toEqual([])
     expect(costs.find(({ metric }) => metric === 'restart.withData')).toHaveProperty('log')
     await expectNothingLeft(network)
   },
