@@ -13,8 +13,8 @@ const FOLDER = join(ROOT, 'my cluster')
 /** A suggested command may take an hour. It counts as working if it measures for this long and then ends with Ctrl-C. */
 const PATIENCE_MS = 12_000
 const MEASURES = /^zktune (bench|compare|recommend|rerun|verify) /
-/** A sentence can start with the name of the program too. */
-const SENTENCE = /^zktune (knows|cannot|has) /
+/** A sentence can start with the name of the program too, but no command has so many plain words. */
+const SENTENCE = /^zktune( [a-z]+,?){4} /
 const SHORT = '--duration 500ms --warmup 100ms'
 
 mkdirSync(FOLDER)
