@@ -104,6 +104,11 @@ export class TuningProgress {
         this.#metric = stage.metric
         this.#addedMs = stage.addedMs
         return
+      case 'advice-measured': {
+        const { candidate, intervalGain } = stage.row
+        if (intervalGain?.isConfirmed === true) this.#noteGain(candidate.label, intervalGain)
+        return
+      }
       case 'candidate':
         this.#stepNote = `Trying: ${stage.label}.`
         this.#progress.note(this.#stepNote)
@@ -132,8 +137,11 @@ export class TuningProgress {
   onRows(rows: readonly RaceRow[]): void {
     const last = rows.at(-1)
     const gain = last?.outcome === 'gain' ? gainIn(last) : null
-    if (last && gain && this.#replayed === 0)
-      this.#progress.note(`Confirmed: with ${last.candidate.label}, ${figuresText(gain)}.`)
+    if (last && gain && this.#replayed === 0) this.#noteGain(last.candidate.label, gain)
+  }
+
+  #noteGain(label: string, gain: Parameters<typeof figuresText>[0]): void {
+    this.#progress.note(`Confirmed: with ${label}, ${figuresText(gain)}.`)
   }
 
   /** The time of so many trials, those so far included, in milliseconds. */

@@ -65,3 +65,16 @@ test('the time left includes the pairs of a busy ensemble, and does not take its
   trial(60)
   expect(trial(60)).toContain('about 10 min left')
 })
+
+test.each([
+  [true, ['Confirmed: with all changes together, p99 with snapshots 275 instead of 685 ms.\n']],
+  [false, []],
+])('a gain from fewer snapshots is printed at once if it is confirmed: %s', (isConfirmed, expected) => {
+  const lines: string[] = []
+  const terminal = { isInteractive: false, hasColour: false, hasUnicode: false, columns: 80 }
+  const progress = new Progress({ terminal, write: (text) => lines.push(text), nowMs: () => 0 })
+  const intervalGain = { metric: 'cycle.p99', before: 685_000, after: 275_000, isConfirmed }
+  const row = { candidate: { label: 'all changes together' }, intervalGain } as never
+  new TuningProgress(progress, 'all.p99', { kind: 'trials', count: 9 }).onStage({ kind: 'advice-measured', row })
+  expect(lines).toEqual(expected)
+})

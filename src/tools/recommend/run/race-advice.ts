@@ -25,6 +25,7 @@ interface AdviceOptions {
   readonly hasTimeToSpare: (trials: number) => boolean
   readonly onRecord: (record: LoggedTrial) => void
   readonly onCandidate: (candidate: Candidate) => void
+  readonly onMeasured: (row: RaceRow) => void
 }
 
 /** A change that loses its recommendation leaves another set, which is measured in turn. */
@@ -94,7 +95,10 @@ async function measure(
   if (row.outcome === 'failed') return { kind: 'not-measured', why: `a trial failed (${row.why})` }
   const lacksPairs =
     row.pairs.length === 0 || candidate.costTests.some((test) => !row.pairs.some((pair) => pair.test === test))
-  if (!lacksPairs) return { kind: 'measured', value: row }
+  if (!lacksPairs) {
+    options.onMeasured(row)
+    return { kind: 'measured', value: row }
+  }
   return row.why === undefined
     ? { kind: 'not-measured', why: TIME_OVER, lackedTime: true }
     : { kind: 'not-measured', why: row.why }

@@ -144,6 +144,7 @@ async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvi
         laterTrials: 0,
         isClosing: true,
       }),
+    onMeasured: (row) => context.options.onStage?.({ kind: 'advice-measured', row }),
     onRecord: (record) => context.options.onRecord?.(record, false),
   })
   await context.kept?.keepOnly([])
