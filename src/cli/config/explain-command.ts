@@ -48,7 +48,11 @@ export async function explain(subject: string, flags: ExplainFlags, shell: Shell
 /** A row of a table names a setting as `snapCount=1000` or `remove flushDelay=20`. */
 function keyIn(subject: string): string {
   const [, key = ''] = /^(?:remove )?([\w.-]+)(?:=\S*)?$/.exec(subject) ?? []
-  return existsSync(subject) || (explainKnob(key) ?? explainJvmOption(key)) === null ? subject : key
+  if (existsSync(subject)) return subject
+  if ((explainKnob(key) ?? explainJvmOption(key)) !== null) return key
+  // `recommend` prints the names of its sizes in lower case.
+  const meant = suggestKey(key)
+  return meant?.toLowerCase() === key.toLowerCase() ? meant : subject
 }
 
 async function explainOther(subject: string, flags: ExplainFlags, shell: Shell): Promise<void> {

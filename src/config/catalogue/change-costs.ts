@@ -1,7 +1,8 @@
 /** The effect and the costs of one change of a setting, for its own two values. Null stands for the default. */
 import { findKnob } from './catalogue.ts'
-import { limitOf, type ChangeCost, type ValueMove } from './change-rule.ts'
+import { limitOf, type ChangeCost, type ValueMove, type CostRule } from './change-rule.ts'
 import type { KnobRecord } from './knob-record.ts'
+import type { FailureName } from './failures.ts'
 
 const SWITCHES: ReadonlyMap<string, number> = new Map([
   ['true', 1],
@@ -12,11 +13,24 @@ const SWITCHES: ReadonlyMap<string, number> = new Map([
 
 /** Empty if no cost besides speed is known, and for a key that is no setting of ZooKeeper. */
 export function costsOfChange(key: string, from: string | null, to: string | null): readonly ChangeCost[] {
+  return costRulesOf(key, from, to).map(({ kind, text }) => ({ kind, text }))
+}
+
+/** @returns the sentence of the cost that this failure shows; null: the change has none */
+export function costInFailure(
+  failure: FailureName,
+  key: string,
+  from: string | null,
+  to: string | null,
+): string | null {
+  return costRulesOf(key, from, to).find(({ appearsIn }) => appearsIn?.includes(failure))?.text ?? null
+}
+
+function costRulesOf(key: string, from: string | null, to: string | null): readonly CostRule[] {
   const knob = findKnob(key)
   if (knob?.costs === undefined) return []
   const move = moveOf(knob, from, to)
-  if (move.before === move.after) return []
-  return knob.costs.filter(({ when }) => when(move)).map(({ kind, text }) => ({ kind, text }))
+  return move.before === move.after ? [] : knob.costs.filter(({ when }) => when(move))
 }
 
 /** @returns a clause; null if the record has none, or the values have no order */

@@ -1,4 +1,5 @@
 /** How the record of a setting states the effects and costs of a change. */
+import type { FailureName } from './failures.ts'
 
 /** Both values have the default filled in. A computed default is its description, and a missing one is empty. */
 export interface ValueMove {
@@ -33,6 +34,8 @@ export interface CostRule extends ChangeCost {
   readonly when: Condition
   /** The condition in words, for `explain`: `a higher limit`. */
   readonly of: string
+  /** In these failures, clients wait longer or lose their sessions. A rehearsal reports that as this cost, and does not fail. */
+  readonly appearsIn?: readonly FailureName[]
 }
 
 /** Clauses for the two directions of a number, or of a switch, where on is the higher value. */

@@ -24,7 +24,7 @@ test.each([
     ['monitoring'],
   ],
   ['localSessionsEnabled', null, 'true', ['sessions']],
-  ['snapCount', '10', '1000000', ['recovery']],
+  ['snapCount', '10', '1000000', ['recovery', 'overload']],
 ])('%s from %s to %s costs %j', (key, from, to, kinds) => {
   expect(costsOfChange(key, from, to).map(({ kind }) => kind)).toEqual(kinds)
 })

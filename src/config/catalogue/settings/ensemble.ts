@@ -329,6 +329,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
         of: 'true',
         when: turnedOn,
         text: 'Sessions without an ephemeral znode expire at each election, and lose their watches.',
+        appearsIn: ['leader-crash', 'leader-hang'],
       },
       {
         kind: 'overload',

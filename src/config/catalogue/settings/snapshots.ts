@@ -24,7 +24,7 @@ export const SNAPSHOT_SETTINGS = knobRecords([
       property: 'zookeeper.snapCount',
       trade:
         'A low value writes snapshots often, which needs disk and CPU time, but restarts are faster. A high value does the opposite.',
-      risk: 'With a very high value, a restart takes long, because many transactions are replayed.',
+      risk: 'When a follower returns, the leader scans a whole log file while its clients wait, and copies the missed writes from it into its heap. With a high value or large writes, that can stop the leader and then its successor. Limit the file with txnLogSizeLimitInKb. Restarts and elections also replay more transactions.',
       note: 'The minimum is 2. Apache ignores a value that is not a whole number, such as 10k, and uses the default.',
       source: 'server/ZooKeeperServer.java#getSnapCount',
     },
@@ -38,6 +38,13 @@ export const SNAPSHOT_SETTINGS = knobRecords([
         of: 'more than the default',
         when: pastDefault(raised),
         text: 'Each restart and each election reads a longer log.',
+        appearsIn: ['leader-crash'],
+      },
+      {
+        kind: 'overload',
+        of: 'more than the default',
+        when: pastDefault(raised),
+        text: 'Without txnLogSizeLimitInKb, a follower that returns stalls the leader and can fill its heap.',
       },
       { kind: 'disk', of: 'a lower value', when: lowered, text: 'The server writes its whole tree more often.' },
     ],
@@ -67,6 +74,7 @@ export const SNAPSHOT_SETTINGS = knobRecords([
         'The size of the transaction log after which a snapshot is written, if snapCount is not reached first. The server uses a random size between half of this value and the full value.',
       property: 'zookeeper.snapSizeLimitInKb',
       trade: 'Limits the time of a restart if records are large.',
+      risk: 'The default allows log files of 4 GiB. When a follower returns, the leader can copy a whole file into its heap. Limit the file with txnLogSizeLimitInKb.',
       note: 'Use -1 to disable the limit, not 0, although the guide allows it. With 0, a standalone server exits at startup with code 0. In an ensemble, the server can no longer log writes (verified with 3.8.0).',
       source: 'server/ZooKeeperServer.java#getSnapSizeInBytes',
     },
@@ -80,6 +88,13 @@ export const SNAPSHOT_SETTINGS = knobRecords([
         of: 'more than the default, or no limit',
         when: pastDefault(limitRaised),
         text: 'After large writes, a restart reads a longer log.',
+        appearsIn: ['leader-crash'],
+      },
+      {
+        kind: 'overload',
+        of: 'more than the default, or no limit',
+        when: pastDefault(limitRaised),
+        text: 'Without txnLogSizeLimitInKb, a follower that returns can fill the heap of the leader.',
       },
       {
         kind: 'disk',
@@ -117,9 +132,10 @@ export const SNAPSHOT_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary:
-        'How much of the log on disk a leader sends to a server that is behind, as a share of the newest snapshot. If more is missing, it sends a snapshot. A negative value disables sending from the log on disk.',
+        'How much of the log on disk a leader sends to a server that is behind, as a share of the newest snapshot. Apache does not count the log file that has the position of that server. If the later files are larger, it sends a snapshot. A negative value disables sending from the log on disk.',
       property: 'zookeeper.snapshotSizeFactor',
       trade: 'A higher value needs less network bandwidth for large data trees, but more disk reads on the leader.',
+      risk: 'The leader copies all these writes into its heap. No positive value limits the first file; txnLogSizeLimitInKb does.',
       note: 'Apache uses 0.33 for values above 1 and for invalid values, and logs a warning. Missing in older guides.',
       source: 'server/ZKDatabase.java#SNAPSHOT_SIZE_FACTOR',
     },
@@ -130,6 +146,20 @@ export const SNAPSHOT_SETTINGS = knobRecords([
       higher: 'followers catch up from the log more often',
       lower: 'followers need a full copy more often',
     },
+    costs: [
+      {
+        kind: 'memory',
+        of: 'a higher value',
+        when: raised,
+        text: 'The leader copies more of the log into its heap when a follower returns.',
+      },
+      {
+        kind: 'recovery',
+        of: 'a lower value',
+        when: lowered,
+        text: 'A follower that returns gets a whole snapshot more often, which must fit into initLimit.',
+      },
+    ],
     rollout: rolling,
   },
   {

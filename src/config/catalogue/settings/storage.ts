@@ -12,7 +12,16 @@ import {
   undoRetainCount,
 } from '../undo.ts'
 import { DATABASE, inStaticField, passedByHost, readAtStart, translated, trueOrFalse, wholeFrom } from '../warm-jvm.ts'
-import { becomes, limitLowered, lowered, pastDefault, raised, turnedOff, turnedOn } from '../change-rule.ts'
+import {
+  becomes,
+  limitLowered,
+  lowered,
+  pastDefault,
+  raised,
+  turnedOff,
+  turnedOn,
+  limitRaised,
+} from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
 export const STORAGE_SETTINGS = knobRecords([
@@ -112,7 +121,8 @@ export const STORAGE_SETTINGS = knobRecords([
         'The size at which a new transaction log file starts, in addition to snapshots. 0 or less disables the limit.',
       property: 'zookeeper.txnLogSizeLimitInKb',
       trade:
-        'With smaller files, a server that is behind can catch up faster from the log. If the limit is close to preAllocSize, almost every write starts a new file, which is very slow.',
+        'When a follower returns, the leader scans one log file and can copy all of it into its heap. A limit bounds that pause and that heap, but followers get whole snapshots more often.',
+      risk: 'Below preAllocSize, each write starts a new file, which is very slow. Use at least twice preAllocSize.',
       source: 'server/persistence/FileTxnLog.java#txnLogSizeLimitSetting',
     },
     builtin: honoured(
@@ -129,6 +139,18 @@ export const STORAGE_SETTINGS = knobRecords([
         of: 'a new or lower limit',
         when: limitLowered,
         text: 'There are more log files, and each reserves preAllocSize.',
+      },
+      {
+        kind: 'recovery',
+        of: 'a new or lower limit',
+        when: limitLowered,
+        text: 'A follower that returns gets a whole snapshot more often, which must fit into initLimit.',
+      },
+      {
+        kind: 'overload',
+        of: 'a higher limit, or none',
+        when: limitRaised,
+        text: 'A follower that returns stalls the leader for longer, and can fill its heap.',
       },
     ],
     rollout: rolling,

@@ -129,6 +129,7 @@ export const THREADS_SETTINGS = knobRecords([
         of: '0',
         when: becomes(/^0$/),
         text: 'Each server answers all reads on one core, so a slow read, such as a large listing, delays the others.',
+        appearsIn: ['large-listings'],
       },
     ],
     rollout: rolling,

@@ -148,7 +148,7 @@ export function recalculated(
           },
     hasRoomFor: (snapCount) => hasRoomFor(snapCount, sizing),
   }
-  const values = known.valuesFor(facts) ?? {}
+  const values: Readonly<Record<string, string | null>> = known.valuesFor(facts) ?? {}
   const changes = change.changes.map((each) => ({ ...each, to: values[each.key] ?? each.to }))
   return { ...fixed, changes, settings: valuesAfter(changes), question, ...known.review(facts) }
 }

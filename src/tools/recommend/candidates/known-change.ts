@@ -1,4 +1,5 @@
 /** Changes whose gain is known from other ensembles. The race measures those that fit. */
+import type { RecordedValues } from '../../../config/catalogue/failure-records.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
 import type { ExplainedLatency, LatencyCause } from '../../../config/production/latency/cause.ts'
 import type { Layout } from '../../../config/production/latency/layout.ts'
@@ -39,7 +40,7 @@ export interface FactsUse extends Partial<
   >
 > {
   /** The new values; null if the change does not fit. A value of null removes the line. */
-  readonly valuesFor: (facts: EnsembleFacts) => Readonly<Record<string, string | null>> | null
+  readonly valuesFor: (facts: EnsembleFacts) => RecordedValues | null
   readonly review?: (facts: EnsembleFacts) => Review
   /** It fits only if its settings have their defaults. */
   readonly keepsOwnValue?: true
@@ -77,7 +78,7 @@ export interface RemedyFit
     >,
     Partial<Pick<Candidate, 'cost' | 'question'>> {
   /** The edit. Null removes the line. */
-  readonly values?: Readonly<Record<string, string | null>>
+  readonly values?: RecordedValues
   /** The facts answer the question. A sentence. */
   readonly answer?: string
 }

@@ -33,6 +33,7 @@ import {
   withLibrary,
   withoutWorkers,
 } from './reviews.ts'
+import type { RecordedKey } from '../../../config/catalogue/failure-records.ts'
 
 const COMPACT_WATCHES = 'org.apache.zookeeper.server.watch.WatchManagerOptimized'
 const SHORT_SESSIONS_SHARE = 0.05
@@ -550,7 +551,7 @@ function collectorInPlaceOf(others: readonly string[], collector: string): Facts
 }
 
 /** A value of 0 is no limit. */
-function higherLimit(forBottleneck: BottleneckCause, key: string, limit: number): FactsUse {
+function higherLimit(forBottleneck: BottleneckCause, key: RecordedKey, limit: number): FactsUse {
   return {
     valuesFor: ({ valueOf }) => ((Number(valueOf(key)) || Infinity) < limit ? { [key]: String(limit) } : null),
     forBottleneck,

@@ -18,8 +18,9 @@ import { SPIKES } from '../trials/tests.ts'
 import { isWorthwhile } from '../trials/worth.ts'
 import { COST_QUESTION, type Candidate } from './candidate.ts'
 import type { EnsembleFacts, Review } from './known-change.ts'
+import type { RecordedValues } from '../../../config/catalogue/failure-records.ts'
 
-type Values = Readonly<Record<string, string>> | null
+type Values = RecordedValues | null
 
 /** A follower waits at least this long, and three times the longest known pause or sync. */
 const SYNC_LEAST_MS = 4_000

@@ -1,0 +1,115 @@
+/** For each setting that `recommend` can write, the failures that its value can affect. */
+import type { SettingKey } from './catalogue.ts'
+import type { FailureName } from './failures.ts'
+
+export interface FailureRecord {
+  /** Empty: no use of the value depends on a failure. */
+  readonly failures: readonly FailureName[]
+  /** Only this direction can do harm. Absent: both can. */
+  readonly harmful?: 'lower' | 'higher'
+  /** The classes of Apache ZooKeeper that use the value. Empty for a part of the JVM or of the container. */
+  readonly usedBy: readonly string[]
+}
+
+const LONG_LOG = ['long-absence', 'short-absence', 'leader-crash'] as const
+const AWKWARD_CLIENTS = ['large-listings', 'login-burst', 'stopped-reader', 'unread-answer'] as const
+const NEW_CONNECTIONS = ['reconnect-storm', 'login-burst'] as const
+const HEAVY_WORK = ['long-absence', 'empty-server', 'reconnect-storm', 'write-burst'] as const
+const FLUSHES = { failures: ['write-burst', 'login-burst'], usedBy: ['SyncRequestProcessor'] } as const
+const COMMITS = { failures: ['busy-leader', 'write-burst', 'large-listings'], usedBy: ['CommitProcessor'] } as const
+const NIO = { failures: ['reconnect-storm', ...AWKWARD_CLIENTS], usedBy: ['NIOServerCnxnFactory'] } as const
+const CONNECTION_LIMIT = {
+  failures: ['reconnect-storm'],
+  harmful: 'lower',
+  usedBy: ['ServerCnxnFactory', 'NIOServerCnxnFactory', 'NettyServerCnxnFactory'],
+} as const
+const LOCAL_SESSIONS = {
+  failures: ['leader-hang', ...NEW_CONNECTIONS],
+  usedBy: ['QuorumZooKeeperServer', 'LeaderZooKeeperServer', 'LearnerZooKeeperServer'],
+} as const
+const PURGE = { failures: [], usedBy: ['DatadirCleanupManager', 'PurgeTxnLog'] } as const
+
+const RECORDS = {
+  // The leader scans the log file that has the position of a follower, and copies the rest of it into its heap.
+  snapCount: { failures: LONG_LOG, harmful: 'higher', usedBy: ['SyncRequestProcessor', 'ZooKeeperServer'] },
+  snapSizeLimitInKb: { failures: LONG_LOG, harmful: 'higher', usedBy: ['SyncRequestProcessor', 'ZooKeeperServer'] },
+  txnLogSizeLimitInKb: { failures: [...LONG_LOG, 'empty-server', 'write-burst'], usedBy: ['FileTxnLog'] },
+  snapshotSizeFactor: { failures: ['long-absence'], usedBy: ['ZKDatabase', 'LearnerHandler'] },
+  // The padding counts towards both size limits.
+  preAllocSize: { failures: ['long-absence', 'write-burst'], usedBy: ['FilePadding', 'FileTxnLog'] },
+  commitLogCount: { failures: ['short-absence', 'write-burst'], usedBy: ['ZKDatabase', 'LearnerHandler'] },
+  'snapshot.compression.method': {
+    failures: ['long-absence', 'leader-crash', 'empty-server'],
+    usedBy: ['SnapStream', 'FileSnap', 'ZKDatabase'],
+  },
+  'snapshot.trust.empty': { failures: ['empty-server'], usedBy: ['FileTxnSnapLog'] },
+  'digest.enabled': { failures: ['empty-server'], usedBy: ['DataTree', 'PrepRequestProcessor', 'NodeHashMapImpl'] },
+  // A purge keeps the logs of the newest snapshots, and a leader sends a snapshot in place of a missing log.
+  'autopurge.purgeInterval': PURGE,
+  'autopurge.snapRetainCount': PURGE,
+  // Only a loss of power shows it.
+  forceSync: { failures: [], usedBy: ['FileTxnLog'] },
+  flushDelay: FLUSHES,
+  maxWriteQueuePollTime: FLUSHES,
+  maxBatchSize: FLUSHES,
+
+  tickTime: { failures: ['empty-server', 'write-burst'], harmful: 'lower', usedBy: ['Leader', 'Learner'] },
+  initLimit: { failures: ['empty-server'], harmful: 'lower', usedBy: ['Leader', 'Learner', 'LearnerHandler'] },
+  syncLimit: {
+    failures: ['leader-hang', 'write-burst'],
+    harmful: 'lower',
+    usedBy: ['Leader', 'Learner', 'LearnerHandler'],
+  },
+  'leader.closeSocketAsync': { failures: ['leader-hang'], usedBy: ['LearnerHandler'] },
+  'learner.closeSocketAsync': { failures: ['leader-hang'], usedBy: ['Learner'] },
+  // The queue of the sending thread has no limit.
+  'learner.asyncSending': { failures: ['leader-hang', 'write-burst'], usedBy: ['Learner'] },
+  leaderServes: { failures: ['reconnect-storm'], usedBy: ['Leader'] },
+
+  globalOutstandingLimit: {
+    failures: ['write-burst', 'stopped-reader', 'reconnect-storm'],
+    usedBy: ['ZooKeeperServer', 'LeaderZooKeeperServer', 'FollowerZooKeeperServer'],
+  },
+  request_throttle_max_requests: { failures: ['write-burst', 'reconnect-storm'], usedBy: ['RequestThrottler'] },
+  'commitProcessor.numWorkerThreads': { ...COMMITS, failures: [...COMMITS.failures, 'stopped-reader'] },
+  'commitProcessor.maxCommitBatchSize': COMMITS,
+  'commitProcessor.maxReadBatchSize': COMMITS,
+  'nio.numWorkerThreads': NIO,
+  'nio.numSelectorThreads': NIO,
+  'nio.directBufferBytes': { failures: ['large-listings', 'stopped-reader'], usedBy: ['NIOServerCnxn'] },
+  serverCnxnFactory: { ...NIO, usedBy: ['ServerCnxnFactory'] },
+  clientPortListenBacklog: { failures: NEW_CONNECTIONS, usedBy: ['NIOServerCnxnFactory', 'NettyServerCnxnFactory'] },
+  maxClientCnxns: CONNECTION_LIMIT,
+  maxCnxns: CONNECTION_LIMIT,
+  'ssl.sslProvider': { failures: NEW_CONNECTIONS, usedBy: ['ClientX509Util'] },
+  localSessionsEnabled: LOCAL_SESSIONS,
+  localSessionsUpgradingEnabled: LOCAL_SESSIONS,
+  watchManagerName: { failures: ['reconnect-storm'], usedBy: ['WatchManagerFactory', 'DataTree'] },
+  maxResponseCacheSize: { failures: ['stopped-reader'], usedBy: ['ResponseCache', 'ServerCnxn'] },
+  maxGetChildrenResponseCacheSize: { failures: ['large-listings'], usedBy: ['ResponseCache', 'ServerCnxn'] },
+  // A client sets all its watches again in requests of up to 128 KiB.
+  'jute.maxbuffer': {
+    failures: ['reconnect-storm', 'empty-server'],
+    harmful: 'lower',
+    usedBy: ['BinaryInputArchive', 'NIOServerCnxn', 'NettyServerCnxn'],
+  },
+  skipACL: { failures: [], usedBy: ['ZooKeeperServer', 'PrepRequestProcessor'] },
+  'audit.enable': { failures: ['write-burst'], usedBy: ['AuditHelper', 'ZKAuditProvider', 'DataTree'] },
+  'metricsProvider.className': { failures: ['write-burst'], usedBy: ['MetricsProviderBootstrap', 'ServerMetrics'] },
+  'metricsProvider.maxQueueSize': { failures: ['write-burst'], usedBy: ['PrometheusMetricsProvider'] },
+
+  'jvm.heapMiB': { failures: HEAVY_WORK, harmful: 'lower', usedBy: [] },
+  'jvm.collector': { failures: HEAVY_WORK, usedBy: [] },
+  'container.cores': { failures: HEAVY_WORK, harmful: 'lower', usedBy: [] },
+} as const satisfies {
+  readonly [Key in SettingKey | `${'jvm' | 'container'}.${string}`]?: FailureRecord
+}
+
+export type RecordedKey = keyof typeof RECORDS
+
+/** The new values of a known change; null removes a line. A setting without a record does not compile. */
+export type RecordedValues = { readonly [Key in RecordedKey]?: string | null } & {
+  readonly [Key in Exclude<SettingKey, RecordedKey>]?: never
+}
+
+export const FAILURE_RECORDS: ReadonlyMap<string, FailureRecord> = new Map(Object.entries(RECORDS))
