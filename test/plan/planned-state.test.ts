@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { RunPlan } from '../../src/plan/model/plan.ts'
 import { withState } from '../../src/plan/steps/planned-state.ts'
-import { equallyScaled, fittedState, stateHeapBytes } from '../../src/plan/steps/state-fit.ts'
+import { equallyScaled, fittedState } from '../../src/plan/steps/state-fit.ts'
 import { gapWarnings } from '../../src/report/config/gap-text.ts'
 import { scaleGap, stateText } from '../../src/plan/model/state-text.ts'
 import { productionOf, productionPlan, workloadPlan } from '../harness/state/state-plans.ts'
+import { heapOf } from '../../src/plan/model/heap.ts'
 
 const GIB = 2 ** 30
 const TWO_MILLION = { znodes: 2_000_000, pathBytes: 2_000_000 * 30, dataBytes: 2_000_000 * (30 + 1024) }
@@ -79,12 +80,12 @@ describe('fitting a state', () => {
     const plan = fitted({})
     expect(plan.state?.scale).toBeUndefined()
     expect(scaleGap(plan)).toBeNull()
-    expect(stateHeapBytes(plan)).toBeGreaterThan(2 * TWO_MILLION.dataBytes)
+    expect(heapOf(plan).bytes).toBeGreaterThan(2 * TWO_MILLION.dataBytes)
   })
 
   test('leaves the heap of the user alone', () => {
     const plan = productionPlan(productionOf(TWO_MILLION), { engine: 'apache', heap: '512MiB' })
-    expect(stateHeapBytes(fitted({}, plan))).toBeNull()
+    expect(heapOf(fitted({}, plan)).kind).not.toBe('for-state')
   })
 
   test.each([
@@ -103,7 +104,7 @@ describe('fitting a state', () => {
       scale: { limit, full: { tree: { znodes: 2_000_000 } } },
     })
     expect(gapWarnings(plan)[0]).toContain(`hold ${Math.round(100 * share)} % of the state`)
-    expect(stateHeapBytes(plan)).toBeLessThan('memoryBytes' in room ? room.memoryBytes : Infinity)
+    expect(heapOf(plan).bytes).toBeLessThan('memoryBytes' in room ? room.memoryBytes : Infinity)
   })
 
   test('stays within 10 million watches', () => {

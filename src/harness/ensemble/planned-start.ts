@@ -4,7 +4,6 @@ import { serverDisks } from '../../plan/model/plan-layout.ts'
 import { hasUserData } from '../../plan/model/plan-traits.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { revealedSettings } from '../../plan/model/planned-setting.ts'
-import { stateHeapBytes } from '../../plan/steps/state-fit.ts'
 import { stateStartMs } from '../../plan/model/state-time.ts'
 import { withoutPaths } from '../state/hidden-paths.ts'
 import type { JvmExtras } from './apache/apache-engine.ts'
@@ -16,6 +15,7 @@ import type { ConfigLine } from './server-config.ts'
 import { hasPrivateGateway, withPrivatePorts } from '../../plan/steps/private-ports.ts'
 import { runningJvm } from '../../plan/steps/cpu-limit.ts'
 import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { heapOptionOf } from '../../plan/model/heap.ts'
 
 /** A slow or busy machine needs several times the usual time to load a state. */
 const STATE_TIME_MARGIN = 10
@@ -55,7 +55,7 @@ export function optionsOf(plan: RunPlan): EnsembleOptions {
     seed,
     engine: plan.apache === null ? 'builtin' : 'apache',
     zookeeperHome: plan.apache?.zookeeperHome ?? null,
-    heapBytes: plan.apache?.heapBytes ?? stateHeapBytes(plan),
+    heapBytes: heapOptionOf(plan),
     jvm: runningJvm(plan),
     observers,
     tls: clients.tls,

@@ -10,6 +10,7 @@ import type { Machine } from '../measure/machine/machine-check.ts'
 import { runningJvm, withFittedCpuLimit } from '../../plan/steps/cpu-limit.ts'
 import { limitingMachine } from '../measure/pacing/limiting-machine.ts'
 import { withPrivatePorts } from '../../plan/steps/private-ports.ts'
+import { heapOptionOf } from '../../plan/model/heap.ts'
 
 /** Equal for plans whose servers can follow each other in the same JVMs. */
 export function jvmKindOf(plan: RunPlan): string {
@@ -19,7 +20,7 @@ export function jvmKindOf(plan: RunPlan): string {
     withPrivatePorts(revealedSettings(settings), plan),
     exactRelease(apache?.version ?? null),
   )
-  return JSON.stringify([apache?.zookeeperHome, apache?.heapBytes, jvm, fixed, clients.tls, voters, observers])
+  return JSON.stringify([apache?.zookeeperHome, heapOptionOf(plan), jvm, fixed, clients.tls, voters, observers])
 }
 
 /** @returns the set of each plan, from 0 */

@@ -4,10 +4,7 @@
  */
 import { sum } from 'simple-statistics'
 import { assert } from '../../base/kernel/assert.ts'
-import { MIB } from '../../base/kernel/units.ts'
-import { HEAP_DEFAULT_MIB } from '../../plan/model/jvm-options.ts'
 import type { PlannedSetting, RunPlan } from '../../plan/model/plan.ts'
-import { liveHeapOf, stateHeapBytes } from '../../plan/steps/state-fit.ts'
 import { heapFor, memoryFor } from '../../advice/sizing/memory.ts'
 import type { Ensemble } from '../ensemble/ensemble.ts'
 import { openEnsemble } from '../ensemble/open-ensemble.ts'
@@ -20,6 +17,8 @@ import {
   type StandingSessions,
 } from '../measure/generators/standing-sessions.ts'
 import { runTrial, type Trial, type TrialOptions, type TrialRunner } from './trial.ts'
+import { liveHeapOf } from '../../plan/model/state-size.ts'
+import { heapOf } from '../../plan/model/heap.ts'
 
 /** The rest is for the load generators and the page cache. */
 const MEMORY_SHARE_MAX = 0.75
@@ -36,6 +35,7 @@ const BESIDE_SERVERS = new Set<string>([
     'warmupLimitMs',
   ] satisfies (keyof RunPlan)[]),
   ...(['origins', 'typedOrigins', 'remarks', 'gaps'] satisfies (keyof RunPlan)[]),
+  'heapOrigin' satisfies keyof NonNullable<RunPlan['apache']>,
   ...(['origin', 'typedOrigin'] satisfies (keyof PlannedSetting)[]),
 ])
 
@@ -70,7 +70,7 @@ function ensembleBytes(plan: RunPlan): number {
   const { state, apache, voters, observers } = plan
   const servers = voters + observers
   const ofState = state === undefined ? 0 : heapFor(liveHeapOf(state, servers))
-  const heapBytes = apache === null ? ofState : (apache.heapBytes ?? stateHeapBytes(plan) ?? HEAP_DEFAULT_MIB * MIB)
+  const heapBytes = apache === null ? ofState : heapOf(plan).bytes
   return servers * memoryFor(heapBytes)
 }
 

@@ -1,7 +1,6 @@
 /** Whether the ensembles of a pair can run at the same time, and take turns in slices. */
 import { sum } from 'simple-statistics'
 import { MIB } from '../../base/kernel/units.ts'
-import { HEAP_DEFAULT_MIB } from '../../plan/model/jvm-options.ts'
 import type { OperationKind, RunPlan } from '../../plan/model/plan.ts'
 import { meanBytes } from '../../plan/workload/value-sizes.ts'
 import { ZNODE_BYTES } from '../../advice/sizing/live-heap.ts'
@@ -10,6 +9,7 @@ import { turnMs } from '../measure/pacing/paced-phase.ts'
 import { shortestTimeoutMs } from '../measure/run/timeouts.ts'
 import { appliedCores } from '../../plan/steps/cpu-limit.ts'
 import { KERNEL_QUOTA } from '../measure/pacing/cpu-shares.ts'
+import { heapOf } from '../../plan/model/heap.ts'
 
 const SLICES_MS: readonly number[] = [250, 500, 1_000]
 /** The queues must be full before a slice counts, which is after a fifth of its length. */
@@ -63,7 +63,7 @@ function canPause(plan: RunPlan): boolean {
   )
 }
 
-function serverBytes({ apache, remote }: RunPlan): number {
-  if (remote !== null) return 0
-  return apache === null ? BUILTIN_SERVER_BYTES : (apache.heapBytes ?? HEAP_DEFAULT_MIB * MIB)
+function serverBytes(plan: RunPlan): number {
+  if (plan.remote !== null) return 0
+  return plan.apache === null ? BUILTIN_SERVER_BYTES : heapOf(plan).bytes
 }

@@ -4,9 +4,13 @@ import { appliedCores, unappliedCpuLimit, withLiftedCpuLimit } from '../../plan/
 import { providerGapOf, withoutProvider } from '../../plan/gaps/withheld-settings.ts'
 import { armDifferences, type Arm } from '../../tools/compare/arm.ts'
 import { BY_DEFAULT, withOrigins } from '../../plan/model/origin.ts'
+import { HEAP_DEFAULT_MIB, heapOf, withHeap } from '../../plan/model/heap.ts'
+import { withSmallHeapRemark } from '../../plan/steps/heap-sources.ts'
+import { MIB } from '../../base/kernel/units.ts'
+import { sizeText } from '../../base/text/numbers.ts'
 
 export function withEqualConditions(arms: readonly Arm[], problems: Problem[]): readonly Arm[] {
-  return withEqualProviders(withEqualLimits(withOwnLogDevices(arms)), problems)
+  return withEqualProviders(withEqualLimits(withOwnHeaps(withOwnLogDevices(arms))), problems)
 }
 
 /**
@@ -19,6 +23,27 @@ function withOwnLogDevices(arms: readonly Arm[]): readonly Arm[] {
     const { plan } = arm
     if (plan.splitsLog || plan.logParent === null) return arm
     return { ...arm, plan: withOrigins({ ...plan, logParent: null }, { logParent: BY_DEFAULT }) }
+  })
+}
+
+/** If the files of one side state its heap, the heap is a part of the question. A side without one then keeps the default, whatever the state needs. */
+function withOwnHeaps(arms: readonly Arm[]): readonly Arm[] {
+  if (!arms.some(({ plan }) => heapOf(plan).origin.kind === 'file')) return arms
+  return arms.map((arm) => {
+    const { plan } = arm
+    const { kind, bytes } = heapOf(plan)
+    const where = plan.named?.config ?? null
+    if (kind !== 'for-state' || where === null) return arm
+    const remark = {
+      where,
+      what: `no heap is set, so its test servers have ZooKeeper's default of ${HEAP_DEFAULT_MIB} MiB. For this state, zktune calculates ${sizeText(bytes)}`,
+      mend: 'If your servers have another heap, set -Xmx in a java.env beside this file.',
+    }
+    const own = withHeap(
+      { ...plan, remarks: [...plan.remarks, remark] },
+      { bytes: HEAP_DEFAULT_MIB * MIB, origin: BY_DEFAULT },
+    )
+    return { ...arm, plan: withSmallHeapRemark(own) }
   })
 }
 

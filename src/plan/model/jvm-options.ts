@@ -8,9 +8,10 @@ import { JVM_KEYS } from './planned-jvm.ts'
 import type { JvmKey, PlannedJvm } from './planned-jvm.ts'
 import { initialHeapBytesOf } from '../../config/deployment/tuning-options.ts'
 import { serversPerMachine } from './planned-hosts.ts'
+import { HEAP_DEFAULT_MIB, HEAPS_SHARE_MAX, heapOf } from './heap.ts'
+import { originText } from './origin.ts'
 
-/** The default heap of zkServer.sh, without allocation at startup. */
-export const HEAP_DEFAULT_MIB = 1_000
+export { HEAP_DEFAULT_MIB }
 
 /** Every JVM from Java 8 on has these. */
 export const COLLECTORS = ['G1', 'Serial', 'Parallel'] as const
@@ -20,9 +21,6 @@ export const ALL_COLLECTORS: readonly string[] = [...COLLECTORS, 'Z', 'Shenandoa
 
 /** For servers whose options are unknown. Those of a user have the pause goal of that user, or the default. */
 const G1_PAUSE_GOAL = '-XX:MaxGCPauseMillis=100'
-
-/** The heaps of all servers together; the rest is for the page cache and the load generator. */
-const HEAPS_SHARE_MAX = 0.5
 
 /** The largest heap of a server in a trial, in MiB. */
 export function largestHeapMiB(plan: RunPlan, { memoryBytes }: { readonly memoryBytes: number }): number {
@@ -34,11 +32,9 @@ export function isJvmKey(key: string): key is JvmKey {
 }
 
 /** The plan with another value of a JVM option. Has no effect with other engines. @param value null removes the option */
-export function withJvmOption(plan: RunPlan, key: JvmKey, value: string | null): RunPlan {
+export function withJvmOption(plan: RunPlan, key: Exclude<JvmKey, 'jvm.heapMiB'>, value: string | null): RunPlan {
   const { apache, runtime } = plan
   if (apache === null) return plan
-  if (key === 'jvm.heapMiB')
-    return { ...plan, apache: { ...apache, heapBytes: value === null ? null : Number(value) * MIB } }
   const jvm = { ...apache.jvm, [key]: value }
   if (value === null) Reflect.deleteProperty(jvm, key)
   const changed = { ...plan, apache: { ...apache, jvm } }
@@ -50,19 +46,18 @@ export function withJvmOption(plan: RunPlan, key: JvmKey, value: string | null):
 
 /** The value of an option with its source: a file, `--heap`, `recommend` or `default`. */
 export function jvmOptionOf(
-  { apache }: Pick<RunPlan, 'apache'>,
+  plan: Pick<RunPlan, 'apache' | 'state'>,
   key: JvmKey,
 ): { readonly value: string; readonly from: string } {
-  const { heapBytes = null, jvm, javaEnv, collectorFrom, heapFrom } = apache ?? {}
+  const { jvm, javaEnv, collectorFrom } = plan.apache ?? {}
   if (key !== 'jvm.heapMiB') {
     const value = jvm?.[key]
     return value === undefined
       ? { value: 'chosen by the JVM', from: 'default' }
       : { value, from: collectorFrom ?? javaEnv?.file ?? 'recommend' }
   }
-  if (heapBytes === null) return { value: `up to ${HEAP_DEFAULT_MIB}`, from: 'default' }
-  const file = heapBytes === javaEnv?.fallbackHeapBytes ? null : javaEnv?.file
-  return { value: String(heapBytes / MIB), from: file ?? heapFrom ?? '--heap' }
+  const { kind, bytes, origin } = heapOf(plan)
+  return { value: `${kind === 'default' ? 'up to ' : ''}${bytes / MIB}`, from: originText(origin) }
 }
 
 export function hasJvmOption({ apache }: Pick<RunPlan, 'apache'>, key: JvmKey): boolean {

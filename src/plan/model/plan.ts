@@ -207,8 +207,10 @@ interface PlannedApache {
   readonly zookeeperHome: string | null
   /** Present if an argument of `compare` names that folder. */
   readonly isHomeOfArgument?: true
-  /** Heap size of each server's JVM; null: the default of zkServer.sh. */
+  /** The stated heap of each server's JVM. Null: that of the state, or else the default of zkServer.sh. */
   readonly heapBytes: number | null
+  /** The source of a stated heap. Absent in the plans of earlier releases. */
+  readonly heapOrigin?: Origin
   /** The user's file from which that heap comes without a flag. */
   readonly heapFrom?: string
   /** Options of each server's JVM; absent: the JVM chooses them. */

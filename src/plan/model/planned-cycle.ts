@@ -5,10 +5,10 @@
 import { MIB } from '../../base/kernel/units.ts'
 import type { RunPlan } from './plan.ts'
 import { writeShareOf } from './read-or-write.ts'
-import { snapshotBytesOf } from '../steps/state-fit.ts'
 import { fullLogTransactions } from '../../advice/sizing/disk-use.ts'
 import { loggedWriteBytes } from '../workload/load/workload-detail.ts'
 import { plannedStorage } from './planned-storage.ts'
+import { snapshotBytesOf } from './state-size.ts'
 
 /** A smaller snapshot is written within the usual tail of a synced write. */
 export const LARGE_SNAPSHOT_BYTES = 16 * MIB

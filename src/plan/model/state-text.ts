@@ -1,17 +1,17 @@
 import { counted, grouped, percent, sizeText } from '../../base/text/numbers.ts'
 import type { PlanGap, RunPlan } from './plan.ts'
 import type { PlannedTree, StateScale } from './server-state.ts'
-import { stateHeapBytes } from '../steps/state-fit.ts'
+import { heapOf } from './heap.ts'
 
 /** `2,000,000 generated znodes of 1 KiB, 50,000 watches, 100 idle sessions`; null without a state. */
 export function stateText(plan: Pick<RunPlan, 'state' | 'apache'>): string | null {
   const { state } = plan
   if (state === undefined) return null
-  const heapBytes = plan.apache === null ? null : stateHeapBytes(plan)
+  const heap = heapOf(plan)
   return [
     countsText(state),
     ...(state.scale === undefined ? [] : [`${percent(state.scale.share)} of the full state`]),
-    ...(heapBytes === null ? [] : [`heap of ${sizeText(heapBytes)} chosen for it`]),
+    ...(plan.apache !== null && heap.kind === 'for-state' ? [`heap of ${sizeText(heap.bytes)} chosen for it`] : []),
   ].join('; ')
 }
 

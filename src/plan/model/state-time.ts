@@ -1,6 +1,6 @@
 /** Rough times for the progress of a run and the budget of a search. They are those of two cores; see `npm run bench -- state`. */
 import type { RunPlan } from './plan.ts'
-import { snapshotBytesOf } from '../steps/state-fit.ts'
+import { snapshotBytesOf } from './state-size.ts'
 
 const WRITE = { msPerZnode: 0.002, msPerByte: 0.000_004 }
 /** For each server of one machine. */

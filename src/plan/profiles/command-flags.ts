@@ -8,6 +8,7 @@ import type { OriginPath, RunPlan, PlannedLink, Origin } from '../model/plan.ts'
 import { ADMIN_PORT } from './remote-flags.ts'
 import { STEADY } from '../workload/steady-warmup.ts'
 import { valueSizesText } from '../workload/value-sizes.ts'
+import { heapOf } from '../model/heap.ts'
 
 /** For a command on Apache ZooKeeper, whose JVMs need a longer warm-up. */
 export const ON_APACHE: Flags = { '--engine': 'apache', '--warmup': STEADY }
@@ -30,7 +31,7 @@ export function benchCommand(plan: RunPlan, changes: Flags = {}): string {
 /** The flags of a plan that `bench` and `compare` share, and its `--config`. The seed is not among them. */
 export function planFlags(plan: RunPlan): Flags {
   const { engine, load, warmupMs, warmupLimitMs, apache } = plan
-  const heapBytes = apache?.javaEnv === undefined ? (apache?.heapBytes ?? null) : apache.javaEnv.fallbackHeapBytes
+  const heapBytes = flaggedHeapBytes(plan)
   const { config, profiles, set } = namedBy(plan)
   return {
     '--engine': engine === 'builtin' ? null : engine,
@@ -50,10 +51,19 @@ export function planFlags(plan: RunPlan): Flags {
     '--data-dir': given(plan, 'dataParent', plan.dataParent),
     '--log-dir': given(plan, 'logParent', plan.logParent),
     ...releaseFlags(plan),
-    '--heap': heapBytes === null || apache?.heapFrom !== undefined ? null : sizeArgument(heapBytes),
+    '--heap': heapBytes === null ? null : sizeArgument(heapBytes),
     '--java-env': apache?.javaEnv !== undefined,
     '--duration': plan.requests === undefined ? given(plan, 'durationMs', durationArgument(plan.durationMs)) : null,
   }
+}
+
+/** Null if the files or the profiles of the command give the same heap again. */
+function flaggedHeapBytes(plan: RunPlan): number | null {
+  const { javaEnv, heapFrom } = plan.apache ?? {}
+  if (heapFrom !== undefined) return null
+  if (javaEnv !== undefined) return javaEnv.fallbackHeapBytes
+  const { kind, bytes, origin } = heapOf(plan)
+  return kind === 'stated' && (isByFlag(origin, '--heap') || origin.kind === 'step') ? bytes : null
 }
 
 /** The flags that select the installation of Apache ZooKeeper. An image or a record selects it again by itself. */

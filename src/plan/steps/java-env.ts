@@ -1,63 +1,19 @@
-/** The JVM options of a deployment that are no settings of ZooKeeper: a run applies the heap, and names those that it leaves out. */
+/** The JVM options of a deployment that are no settings of ZooKeeper: a run checks them, and names those that it leaves out. */
 import { HIDDEN } from '../../base/kernel/secret.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { sizeArgument } from '../../base/kernel/quantity.ts'
 import { COLLECTOR, optionName } from '../../config/deployment/jvm-options.ts'
 import type { JvmOption, JvmOptions } from '../../config/deployment/jvm-options.ts'
 import type { OptionSetting } from './deployed-settings.ts'
-import { HEAP_DEFAULT_MIB, jvmOptionProblem, withJvmOption, commandOptions } from '../model/jvm-options.ts'
+import { HEAP_DEFAULT_MIB, jvmOptionProblem, commandOptions } from '../model/jvm-options.ts'
 import type { RunPlan } from '../model/plan.ts'
 import { withRemarkedGap } from '../gaps/plan-gaps.ts'
 import { isMeasuredOption } from './harmless-options.ts'
 import { initialHeapBytesOf } from '../../config/deployment/tuning-options.ts'
-import { memoryLimitOf } from '../../config/deployment/cpu-limit.ts'
-import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { MIB } from '../../base/kernel/units.ts'
 import { sizeText } from '../../base/text/numbers.ts'
+import { heapOf } from '../model/heap.ts'
 
 const REASON = 'only the heap, the collector and the usual options for speed and memory are applied'
-
-/**
- * Applies `--java-env`: the test servers get the whole heap of the user's file. It has no effect with other engines than Apache ZooKeeper.
- *
- * @param jvm null: the configuration has no options
- * @throws InvalidInput for options with which Java does not start
- */
-export function withJavaEnv(plan: RunPlan, jvm: JvmOptions | null): RunPlan {
-  if (plan.apache === null) return plan
-  const javaEnv = { file: jvm?.file ?? null, fallbackHeapBytes: plan.apache.heapBytes }
-  const marked = { ...plan, apache: { ...plan.apache, javaEnv } }
-  if (jvm === null) return marked
-  checkOptions(jvm)
-  const heapMiB = heapMiBOf(jvm)
-  return heapMiB === null ? marked : withJvmOption(marked, 'jvm.heapMiB', heapMiB)
-}
-
-/**
- * Gives the test servers the heap of the user's servers, as far as it fits the machine. A heap from a flag or a profile stays.
- *
- * @param roomBytes the largest heap that fits the machine
- * @param planned `recorded`: the plan has the heap that production reported, which a heap in the files replaces
- */
-export function withUserHeap(
-  plan: RunPlan,
-  server: DeployedServer,
-  roomBytes: number,
-  planned: 'recorded' | 'chosen',
-): RunPlan {
-  const { apache, state } = plan
-  const { jvm = null } = server
-  if (apache === null || jvm === null) return plan
-  const mayReplace = apache.heapBytes === null || (planned === 'recorded' && jvm.heapMaxBytes !== null)
-  if (!mayReplace) return plan
-  const ofMemoryLimit = jvm.heap.kind === 'share' ? (jvm.heap.percent / 100) * (memoryLimitOf(server) ?? 0) : 0
-  const bytes = heapBytesOf(jvm) ?? ofMemoryLimit
-  const heapMiB = Math.floor(Math.min(bytes, roomBytes) / MIB)
-  const isDefaultOfRun = bytes === HEAP_DEFAULT_MIB * MIB && state === undefined && apache.heapBytes === null
-  const isUsable = jvmOptionProblem('jvm.heapMiB', String(heapMiB)) === null
-  if (isDefaultOfRun || !isUsable) return plan
-  return { ...plan, apache: { ...apache, heapBytes: heapMiB * MIB, heapFrom: jvm.file } }
-}
 
 /** Adds a remark that names each option that the plan does not apply. */
 export function withUnappliedOptions(plan: RunPlan, jvm: JvmOptions, settings: readonly OptionSetting[]): RunPlan {
@@ -67,7 +23,7 @@ export function withUnappliedOptions(plan: RunPlan, jvm: JvmOptions, settings: r
   const ofScript = [...(heap.kind === 'known' ? [heap.option] : []), ...effective.filter(isOfSpeed)].filter(
     ({ isOfScript }) => isOfScript,
   )
-  const hasOtherHeap = heapMaxBytes !== null && heapMaxBytes !== (plan.apache?.heapBytes ?? HEAP_DEFAULT_MIB * MIB)
+  const hasOtherHeap = heapMaxBytes !== null && heapMaxBytes !== heapOf(plan).bytes
   const isWorthNaming = (option: JvmOption): boolean =>
     option.shown !== HIDDEN && !ineffective.some((each) => each.option === option)
   const isMissing = ({ shown, text }: JvmOption): boolean => {
@@ -118,7 +74,7 @@ function fixOf({ apache }: RunPlan, { heapBytes, hasOptionsForSpeed }: Unapplied
 }
 
 /** The heap that the files state, or else the default of their image. Null if it is unknown, or the same as the default of a run. */
-function heapBytesOf({ heap, heapMaxBytes }: JvmOptions): number | null {
+export function heapBytesOf({ heap, heapMaxBytes }: JvmOptions): number | null {
   return heap.kind === 'known' && heap.bytes !== HEAP_DEFAULT_MIB * 2 ** 20 ? heap.bytes : heapMaxBytes
 }
 
@@ -128,7 +84,7 @@ function heapMiBOf(jvm: JvmOptions): string | null {
 }
 
 /** Refuses options with which Java would not start, before any server does. @throws InvalidInput */
-function checkOptions(jvm: JvmOptions): void {
+export function checkOptions(jvm: JvmOptions): void {
   const { file, faults, refused, effective } = jvm
   const heapMiB = heapMiBOf(jvm)
   const words = effective.map(({ text }) => text.reveal())

@@ -1,5 +1,4 @@
 /** Applies a hardware profile to a plan. */
-import { sizeText } from '../../base/text/numbers.ts'
 import type { PlannedHardware } from '../model/hardware.ts'
 import type { CheckedLinkFlags } from '../model/links.ts'
 import { plannedLinks } from '../model/links.ts'
@@ -11,18 +10,11 @@ import { settingsOf } from './plan-settings.ts'
 
 const NO_FLAGS: CheckedLinkFlags = { delayMs: null, jitterMs: null, lossPercent: null, names: [] }
 
-/** The plan needs its servers, hosts and settings already. `--heap`, `--link-delay` and the links of a cluster profile take precedence. */
+/** The plan needs its servers, hosts and settings already. `--link-delay` and the links of a cluster profile take precedence. */
 export function withHardware(plan: RunPlan, hardware: PlannedHardware, flags: CheckedLinkFlags): RunPlan {
-  const { name, roundTripMs, memoryBytes } = hardware
+  const { name, roundTripMs } = hardware
   const where = name === SET ? SET : `profile ${name}`
-  const remarks = [...plan.remarks]
-  const apache = plan.apache && { ...plan.apache, heapBytes: plan.apache.heapBytes ?? hardware.heapBytes }
-  const heapBytes = apache?.heapBytes ?? 0
-  if (memoryBytes !== null && heapBytes >= memoryBytes) {
-    const what = `a heap of ${sizeText(heapBytes)} does not fit into the ${sizeText(memoryBytes)} of memory of a server`
-    remarks.push({ where, what, mend: 'Use a smaller heap.', isUnworkable: true })
-  }
-  const placed = { ...plan, hardware, apache, remarks }
+  const placed = { ...plan, hardware }
   const hasOwnDelay =
     flags.delayMs !== null || originParts(originOf(plan, 'links')).some(({ kind }) => kind === 'profile')
   if (roundTripMs === null) return placed

@@ -35,7 +35,7 @@ import { exactRelease } from '../../config/catalogue/release.ts'
 import { deployedSettings } from './deployed-settings.ts'
 import type { StartingServer } from './deployed-settings.ts'
 import { withUserCollector } from '../model/collector.ts'
-import { withJavaEnv, withUnappliedOptions, withUserHeap } from './java-env.ts'
+import { withUnappliedOptions } from './java-env.ts'
 import type { EngineSettings } from '../../config/zoocfg/engine-settings.ts'
 import { lostValues, lostDelays } from '../gaps/lost-values.ts'
 import { withGaps } from '../gaps/plan-gaps.ts'
@@ -44,6 +44,7 @@ import { unusedKeys } from '../gaps/unused-keys.ts'
 import { serverGaps } from '../gaps/server-gaps.ts'
 import { cpuLimitOf } from '../../config/deployment/cpu-limit.ts'
 import { withRuntime } from '../model/server-cores.ts'
+import { withChosenHeap } from './heap-sources.ts'
 
 export interface ProfileChoice {
   /** `--workload` takes workload profiles only. */
@@ -170,25 +171,25 @@ export function planOf(inputs: PlanInputs): RunPlan {
     ...layers.gaps(),
     ...(deployed === null ? [] : serverGaps(plan, deployed)),
   ])
-  const started = withUserJvm(
-    withRuntime(withFiles, inputs.config),
-    inputs,
-    recorded.includes('hardware') && flags.heapBytes === null,
-  )
+  const started = withUserJvm(withRuntime(withFiles, inputs.config), inputs, flags, recorded.includes('hardware'))
   const jvm = inputs.config?.jvm ?? null
   return jvm === null ? started : withUnappliedOptions(started, jvm, deployed?.options ?? [])
 }
 
-/** @param isRecordedHeap a heap of the plan comes from the record of production */
-function withUserJvm(plan: RunPlan, inputs: PlanInputs, isRecordedHeap: boolean): RunPlan {
+/** @param isRecorded the hardware of the plan comes from the record of production */
+function withUserJvm(plan: RunPlan, inputs: PlanInputs, flags: CheckedFlags, isRecorded: boolean): RunPlan {
   const { config, javaEnv = false, heapsBytes = Infinity, javaAccepts = () => true } = inputs
   const jvm = config?.jvm ?? null
   const roomBytes = plan.hosts === undefined ? heapsBytes / (plan.voters + plan.observers) : Infinity
-  // A rehearsal sizes a heap that the files do not state.
   const isRehearsal = inputs.hasOwnLoad === true && javaEnv
-  const flagged = javaEnv ? withJavaEnv(plan, jvm) : plan
-  const plannedHeap = isRecordedHeap && !javaEnv ? 'recorded' : 'chosen'
-  const sized = config === null || isRehearsal ? flagged : withUserHeap(flagged, config, roomBytes, plannedHeap)
+  const sized = withChosenHeap(plan, {
+    flagBytes: flags.heapBytes,
+    server: config,
+    javaEnv,
+    isRecorded,
+    isRehearsal,
+    roomBytes,
+  })
   const file = config?.limits?.file ?? config?.file ?? plan.cpuLimit?.origin ?? null
   const ownCores = config !== null && cpuLimitOf(config) === null ? (config.host?.cores ?? null) : null
   return withUserCollector(sized, { file, jvm, roomBytes, ownCores }, javaAccepts)
@@ -383,7 +384,7 @@ function assemble(
     engine: flags.engine.value,
     apache:
       flags.engine.value === 'apache'
-        ? { zookeeperHome: flags.zookeeperHome, heapBytes: flags.heapBytes, version: inputs.installedVersion ?? null }
+        ? { zookeeperHome: flags.zookeeperHome, heapBytes: null, version: inputs.installedVersion ?? null }
         : null,
     seed: seed.value,
     remote,

@@ -19,6 +19,8 @@ import { withDerivedCollector } from '../model/collector.ts'
 import { originText } from '../model/origin.ts'
 import { CORES_KEY } from '../../config/deployment/limit-edits.ts'
 import { fitsMemory, memoryFor } from '../../advice/sizing/memory.ts'
+import { withHeap } from '../model/heap.ts'
+import { MIB } from '../../base/kernel/units.ts'
 
 /**
  * Values by key: settings, JVM options such as `jvm.heapMiB`, and the CPU limit as `cores` or `container.cores`. Null removes a value,
@@ -34,8 +36,9 @@ export function editedPlan(plan: RunPlan, edits: PlanEdits, origin: Origin): Run
   const settings = new Map(plan.settings.map((setting) => [setting.key, setting]))
   let edited = plan
   for (const [key, value] of Object.entries(edits)) {
-    if (key === 'jvm.heapMiB') edited = withMemoryForHeap(withJvmOption(edited, key, value))
-    else if (isJvmKey(key)) edited = withJvmOption(edited, key, value)
+    if (key === 'jvm.heapMiB')
+      edited = withMemoryForHeap(withHeap(edited, value === null ? null : { bytes: Number(value) * MIB, origin }))
+    else if (isJvmKey(key) && key !== 'jvm.heapMiB') edited = withJvmOption(edited, key, value)
     else if (isCpuLimit(key)) edited = withDerivedCores(withCpuLimit(edited, limitOf(value, originText(origin))))
     else if (value === null) settings.delete(key)
     else settings.set(key, plannedSetting(key, value, origin))

@@ -1,6 +1,5 @@
 /** Scales the state of test servers down to what their machine can hold. */
 import { MIB } from '../../base/kernel/units.ts'
-import { liveHeapBytes } from '../../advice/sizing/live-heap.ts'
 import { heapFor, heapWithin, memoryFor, WORKING_BYTES } from '../../advice/sizing/memory.ts'
 import type { RunPlan } from '../model/plan.ts'
 import {
@@ -10,6 +9,7 @@ import {
   type StateLimit,
   type StateScale,
 } from '../model/server-state.ts'
+import { afterLoss, liveHeapOf, snapshotBytesOf } from '../model/state-size.ts'
 
 /** The resources of one server, after the other servers of its machine have their part. */
 export interface ServerRoom {
@@ -31,8 +31,6 @@ export const SMALL_LIVE_BYTES = 64 * MIB
 const DEFAULT_HEAP_LIVE_BYTES = 400 * MIB
 /** The prepared snapshot, the server's copy, and two that it writes itself. */
 const SNAPSHOTS_ON_DISK = 4
-/** In a snapshot, besides path and value. */
-const STORED_ZNODE_BYTES = 76
 /** Files of a server besides its connections. */
 const OTHER_FILES = 256
 /** A machine that cannot hold this part is too small for any state, and the run fails with its own message. */
@@ -64,29 +62,6 @@ export function fittedState(plan: RunPlan, room: ServerRoom): RunPlan {
 export function equallyScaled(plans: readonly RunPlan[]): readonly RunPlan[] {
   const [least] = plans.flatMap(({ state }) => state?.scale ?? []).sort((one, other) => one.share - other.share)
   return least === undefined ? plans : plans.map((plan) => scaledState(plan, least))
-}
-
-/** The heap that one server needs for a state after a full collection. */
-export function liveHeapOf(state: FullState, servers: number): number {
-  const { tree, watchedPaths } = state
-  return liveHeapBytes({
-    znodes: tree?.znodes ?? 0,
-    dataBytes: tree === null ? 0 : tree.znodes * (tree.pathBytes + tree.valueBytes),
-    ephemerals: tree?.ephemerals ?? 0,
-    watches: afterLoss(state.watches + state.persistentWatches, servers),
-    watchedPaths,
-    connections: afterLoss(state.idleSessions, servers),
-  })
-}
-
-/** The size of the tree as an uncompressed snapshot. */
-export function snapshotBytesOf({ tree }: Pick<PlannedState, 'tree'>): number {
-  return tree === null ? 0 : tree.znodes * (STORED_ZNODE_BYTES + tree.pathBytes + tree.valueBytes)
-}
-
-/** The part of one server while another one is down. */
-function afterLoss(count: number, servers: number): number {
-  return Math.ceil(count / Math.max(1, servers - 1))
 }
 
 function limitExceeded(state: FullState, servers: number, room: ServerRoom): StateLimit | null {
@@ -145,10 +120,4 @@ function withHeap(plan: RunPlan, room: ServerRoom): RunPlan {
   if (liveBytes <= DEFAULT_HEAP_LIVE_BYTES) return plan
   const mostBytes = Math.floor(heapWithin(MEMORY_SHARE * room.memoryBytes) / MIB) * MIB
   return { ...plan, state: { ...state, heapBytes: Math.min(heapFor(liveBytes), mostBytes) } }
-}
-
-/** The heap that the servers get for their state; null: the plan decides, with its own heap or the user's default. */
-export function stateHeapBytes({ apache, state }: Pick<RunPlan, 'apache' | 'state'>): number | null {
-  const isChosen = apache !== null && (apache.heapBytes !== null || apache.javaEnv !== undefined)
-  return isChosen ? null : (state?.heapBytes ?? null)
 }

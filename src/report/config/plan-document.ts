@@ -1,10 +1,9 @@
 import { detailEntries, writtenSizes } from '../../plan/workload/load/workload-detail.ts'
-import { isByFlag, originOf } from '../../plan/model/origin.ts'
+import { isByFlag, originOf, originText } from '../../plan/model/origin.ts'
 import { SET } from '../../plan/profiles/assignments.ts'
 import { jvmFlags } from '../../plan/model/jvm-options.ts'
 import type { RunPlan, ValueSizes, Workload } from '../../plan/model/plan.ts'
 import { hardwareText } from '../../plan/model/hardware-text.ts'
-import { stateHeapBytes } from '../../plan/steps/state-fit.ts'
 import { stateText } from '../../plan/model/state-text.ts'
 import { counted, grouped, rounded, seconds, sizeText, percent } from '../../base/text/numbers.ts'
 import { linkRows } from './links-text.ts'
@@ -14,6 +13,7 @@ import { gapsOf } from '../../plan/gaps/plan-gaps.ts'
 import { allProfileNames } from '../../plan/profiles/profile-names.ts'
 import { gapList } from './gap-text.ts'
 import { appliedCores, CPU_LIMIT, cpuLimitText, runningJvm } from '../../plan/steps/cpu-limit.ts'
+import { heapOf } from '../../plan/model/heap.ts'
 
 /**
  * `--print-config`: every value of the plan and its source.
@@ -103,20 +103,21 @@ function engineRows(plan: RunPlan, sourceOf: (flag: string) => string): [string,
   if (apache === null) return []
   const {
     zookeeperHome,
-    heapBytes,
     wanted,
     collectorFrom = apache.jvm === undefined ? (plan.cores?.origin ?? 'default') : 'recommend',
   } = apache
   const flags = jvmFlags(runningJvm(plan)).join(' ')
   const home = zookeeperHome ?? '$ZOOKEEPER_HOME, or the first installation found'
   const homeSource = zookeeperHome === null ? 'default' : sourceOf('--zookeeper-home')
-  const forState = stateHeapBytes(plan)
-  const heap = forState ?? heapBytes
-  const heapSource = heapBytes === null ? 'default' : (apache.heapFrom ?? sourceOf('--heap'))
+  const heap = heapOf(plan)
   return [
     ['engine', 'apache', origins.engine],
     ['zookeeper', home, wanted?.hasChosenHome === true ? wanted.where : homeSource],
-    ['heap', heap === null ? 'up to 1000 MiB' : sizeText(heap), forState === null ? heapSource : 'the state'],
+    [
+      'heap',
+      `${heap.kind === 'default' ? 'up to ' : ''}${sizeText(heap.bytes)}`,
+      isByFlag(heap.origin, '--heap') ? sourceOf('--heap') : originText(heap.origin),
+    ],
     flags === '' ? ['collector', 'chosen by the JVM', 'default'] : ['collector', flags, collectorFrom],
   ]
 }

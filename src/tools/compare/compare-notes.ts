@@ -19,9 +19,10 @@ import type { CompareNote, TrialRecord, VoidedPair } from './compare-result.ts'
 import { GC_PAUSES_MIN } from '../../harness/measure/run/gc-pauses.ts'
 import { plannedDurability } from '../../harness/measure/result/environment.ts'
 import { haveOtherJvms } from './resource-differences.ts'
-import { liveHeapOf, SMALL_LIVE_BYTES } from '../../plan/steps/state-fit.ts'
+import { SMALL_LIVE_BYTES } from '../../plan/steps/state-fit.ts'
 import { meanBytes } from '../../plan/workload/value-sizes.ts'
 import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { liveHeapOf } from '../../plan/model/state-size.ts'
 
 /** Fewer blocks do not show a drift. */
 const DRIFT_BLOCKS_MIN = 6

@@ -3,8 +3,9 @@ import { MIB } from '../../base/kernel/units.ts'
 import { isOtherTuning, tuningOf } from '../../config/deployment/tuning-options.ts'
 import { collectorEffect, cpuLimitEffect, heapEffect, tuningEffect } from '../../advice/explain/resource-effects.ts'
 import { appliedCores, CPU_LIMIT, cpuLimitText, runningJvm } from '../../plan/steps/cpu-limit.ts'
-import { HEAP_DEFAULT_MIB, jvmFlags, jvmOptionOf } from '../../plan/model/jvm-options.ts'
+import { jvmFlags, jvmOptionOf } from '../../plan/model/jvm-options.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
+import { heapOf, heapOptionOf } from '../../plan/model/heap.ts'
 
 interface Value {
   readonly value: string | null
@@ -59,7 +60,7 @@ function jvmDifferences(one: RunPlan, other: RunPlan): readonly ResourceDifferen
   })
   return [
     { ...collector, effect: collectorEffect(collector.baseline.value, collector.arm.value) },
-    { ...pairOf('jvm.heapMiB'), effect: heapEffect(heapBytesOf(one), heapBytesOf(other)) },
+    { ...pairOf('jvm.heapMiB'), effect: heapEffect(heapOf(one).bytes, heapOf(other).bytes) },
     ...options,
   ].filter(differs)
 }
@@ -78,18 +79,15 @@ function limitOf(plan: RunPlan): Value {
   return { value: cores === null ? 'none' : cpuLimitText(cores), from: plan.cpuLimit?.origin ?? 'default' }
 }
 
-function heapBytesOf({ apache }: RunPlan): number {
-  return apache?.heapBytes ?? HEAP_DEFAULT_MIB * MIB
-}
-
 function tuningsOf({ apache }: RunPlan) {
   return jvmFlags(apache?.jvm).flatMap((word) => tuningOf(word) ?? [])
 }
 
 function tuningIn(plan: RunPlan, key: string): Value {
-  const { heapBytes = null, collectorFrom = 'default' } = plan.apache ?? {}
+  const { collectorFrom = 'default' } = plan.apache ?? {}
+  const heapBytes = heapOptionOf(plan)
   const value = tuningsOf(plan).findLast((each) => each.key === key)?.value
   if (value !== undefined) return { value, from: collectorFrom }
-  // A stated heap is also the initial one.
+  // Any heap but the default is also the initial one.
   return { value: key === 'jvm.Xms' && heapBytes !== null ? `${heapBytes / MIB}m` : null, from: 'default' }
 }

@@ -18,6 +18,7 @@ import { JvmWatchdog } from './jvm-watchdog.ts'
 import { writeLogConfig } from './log-config.ts'
 import { splitSettings } from './restart-settings.ts'
 import { diskProperty, slowDiskAgent } from './slow-disk-agent.ts'
+import { HEAPS_SHARE_MAX } from '../../../plan/model/heap.ts'
 
 interface PooledJvm {
   readonly jvm: HostJvm
@@ -35,9 +36,7 @@ interface Surroundings {
 
 /** Each run has its own file. */
 const LOGIN_FILE = 'java.security.auth.login.config'
-/** Idle JVMs end when the heaps would take more of the memory, */
-const HEAPS_SHARE_MAX = 0.5
-/** or when one server has this many. */
+/** Idle JVMs end when one server has this many, or when the heaps would take too much of the memory. */
 const JVMS_PER_SERVER_MAX = 4
 /** The collection between two servers must not shrink the heap, or each trial would measure its growth. */
 const KEEPS_HEAP = '-XX:MaxHeapFreeRatio=100'

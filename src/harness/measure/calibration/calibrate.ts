@@ -11,6 +11,7 @@ import type { BootRun } from '../run/boot-run.ts'
 import { shortestTimeoutMs } from '../run/timeouts.ts'
 import { nextStep, type Calibration, type MeasuredStep, type SearchLimits } from './plateau-search.ts'
 import { busiestShare } from '../generators/client-limit.ts'
+import { heapOf } from '../../../plan/model/heap.ts'
 
 const STEP = { shareOfDuration: 0.035, minMs: 400, maxMs: 2_000 }
 /** A shorter step would mostly measure how its queue fills and drains. */
@@ -88,7 +89,10 @@ function steadyRate({ series: { points, intervalMs } }: BootPhase): number | nul
 
 export function searchLimitsOf(plan: RunPlan): SearchLimits {
   const { sessions, shape, mix } = plan.workload
-  const bytes = Math.min(OPEN_BYTES.max, OPEN_BYTES.shareOfHeap * (plan.apache?.heapBytes ?? Infinity))
+  const bytes = Math.min(
+    OPEN_BYTES.max,
+    OPEN_BYTES.shareOfHeap * (plan.apache === null ? Infinity : heapOf(plan).bytes),
+  )
   const values = (mix.multi ?? 0) > 0 ? shape.multiSize : 1
   return {
     sessions,

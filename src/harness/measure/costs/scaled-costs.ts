@@ -1,7 +1,7 @@
 /** The costs of servers that hold only a part of the state, because the whole does not fit the machine. */
 import type { RunPlan } from '../../../plan/model/plan.ts'
-import { liveHeapOf } from '../../../plan/steps/state-fit.ts'
 import type { CostName, CostResult } from './cost-metrics.ts'
+import { liveHeapOf } from '../../../plan/model/state-size.ts'
 
 /** They are calculated from the snapshot of the full state. */
 const OF_FULL_SNAPSHOT: readonly CostName[] = ['disk.writtenPerDay', 'disk.space']

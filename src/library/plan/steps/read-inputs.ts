@@ -14,12 +14,10 @@ import { readStart } from '../../../files/server-files.ts'
 import { usableMemoryBytes } from '../../../base/io/machine-room.ts'
 import { releaseFor, type PlanSource } from '../plan-source.ts'
 import type { PlanContext, StepInputs } from './step.ts'
+import { HEAPS_SHARE_MAX } from '../../../plan/model/heap.ts'
 
 /** Short enough to type again. */
 const FRESH_SEED_END = 1_000_000_000
-
-/** The rest of the memory is for the JVMs themselves, the clients and the page cache. */
-const HEAPS_SHARE_MAX = 0.5
 
 interface ReadInputs extends Pick<StepInputs, 'config' | 'release'> {
   readonly plan: RunPlan

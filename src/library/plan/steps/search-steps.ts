@@ -17,6 +17,8 @@ import { isProductionCrowded, sessionsOfOneServer } from '../../../harness/measu
 import { fittedHere } from '../plan-state.ts'
 import type { StepInputs } from './step.ts'
 import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { heapOf, withHeap } from '../../../plan/model/heap.ts'
+import { trialHeapOf } from '../../../plan/steps/heap-sources.ts'
 
 const BEGUN_WITHOUT_LIMIT = { because: 'this search began without it', mend: 'Start again without --resume.' }
 
@@ -39,26 +41,24 @@ export function raiseHeap(plan: RunPlan, { flags, search }: StepInputs): RunPlan
     : editedPlan(plan, { 'jvm.heapMiB': String(heapMiB) }, { kind: 'step', name: 'recommend' })
 }
 
-/** A resumed search keeps the heap that it began with. */
 export function fitHeap(plan: RunPlan, { purpose, flags, search }: StepInputs): RunPlan {
   const { apache } = plan
   assert(search !== undefined, 'the plan of a search needs its machine')
   if (apache === null) return plan
-  const fallbackBytes = apache.javaEnv === undefined ? apache.heapBytes : apache.javaEnv.fallbackHeapBytes
-  // The record has the heap of today, which must not replace a recommended one.
-  const isRecorded = flags.heap === undefined && plan.hardware?.name === PRODUCTION_PROFILE
-  const flagBytes = isRecorded ? null : fallbackBytes
-  const largestBytes = largestHeapMiB(plan, search.machine) * MIB
-  const heapBytes =
-    flagBytes ?? search.resumed?.heapBytes ?? (apache.heapBytes && Math.min(apache.heapBytes, largestBytes))
-  const fitted = { ...plan, apache: { ...apache, heapBytes } }
+  const heap = trialHeapOf(plan, {
+    hasFlag: flags.heap !== undefined,
+    isRecorded: plan.hardware?.name === PRODUCTION_PROFILE,
+    resumedBytes: search.resumed?.heapBytes ?? null,
+    largestBytes: largestHeapMiB(plan, search.machine) * MIB,
+  })
+  const fitted = withHeap(plan, heap)
   // A rehearsal lists its own differences from the user's servers.
-  if (heapBytes === apache.heapBytes || purpose === 'rehearsal') return fitted
-  const own = sizeText(apache.heapBytes ?? 0)
+  if (heap === null || heap.bytes === apache.heapBytes || purpose === 'rehearsal') return fitted
+  const own = sizeText(heapOf(plan).bytes)
   const remark = {
     where: apache.javaEnv?.file ?? '',
-    what: `the trials have a heap of ${sizeText(heapBytes ?? 0)}, and your servers have ${own}`,
-    mend: flagBytes === null ? 'Search on machines with more memory, with --hosts.' : 'Remove --heap.',
+    what: `the trials have a heap of ${sizeText(heap.bytes)}, and your servers have ${own}`,
+    mend: heap.origin.kind === 'step' ? 'Search on machines with more memory, with --hosts.' : 'Remove --heap.',
   }
   return withRemarkedGap(fitted, { kind: 'stand-in', key: 'heap', value: own }, remark)
 }

@@ -3,7 +3,6 @@ import { MIB } from '../../../base/kernel/units.ts'
 import { rounded } from '../../../base/text/numbers.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
-import { snapshotBytesOf } from '../../../plan/steps/state-fit.ts'
 import { hasLargeSnapshots } from '../../../plan/model/planned-cycle.ts'
 import { writesOf } from '../../../harness/measure/machine/disk-probe.ts'
 import { recordedRate } from '../facts/checked-load.ts'
@@ -11,6 +10,7 @@ import { shareOf } from '../space/workload-activities.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import type { TrialOutcome } from '../trials/trial-log.ts'
 import type { Candidate } from './candidate.ts'
+import { snapshotBytesOf } from '../../../plan/model/state-size.ts'
 
 export type FirstTrial = Pick<Extract<TrialOutcome, { kind: 'measured' }>, 'metrics' | 'bottleneck' | 'gcShare'>
 

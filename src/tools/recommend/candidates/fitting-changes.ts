@@ -14,7 +14,6 @@ import { gapsOf } from '../../../plan/gaps/plan-gaps.ts'
 import { hasServerCores } from '../../../plan/gaps/shared-cores.ts'
 import { isJvmKey, jvmOptionOf, largestHeapMiB } from '../../../plan/model/jvm-options.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
-import { snapshotBytesOf } from '../../../plan/steps/state-fit.ts'
 import { dailyWriteRate, transactionBytesIn } from '../../../advice/sizing/demand.ts'
 import { liveHeapBytes } from '../../../advice/sizing/live-heap.ts'
 import { findCost, type CostName, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
@@ -35,6 +34,7 @@ import type { EnsembleFacts } from './known-change.ts'
 import { KNOWN_CHANGES } from './known-changes.ts'
 import { coresWithFraction } from '../../../plan/model/server-cores.ts'
 import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { snapshotBytesOf } from '../../../plan/model/state-size.ts'
 
 export interface FittingOptions {
   /** The release that will use the recommended files. */

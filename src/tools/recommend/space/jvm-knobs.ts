@@ -1,6 +1,6 @@
 /** The options of the JVM as knobs of a search: garbage collector, heap and threads of the collector. Only for Apache ZooKeeper. */
 import { collectorOn } from '../../../plan/model/collector.ts'
-import { COLLECTORS, HEAP_DEFAULT_MIB, largestHeapMiB } from '../../../plan/model/jvm-options.ts'
+import { COLLECTORS, largestHeapMiB } from '../../../plan/model/jvm-options.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { JVM_KEYS } from '../../../plan/model/planned-jvm.ts'
 import type { JvmKey } from '../../../plan/model/planned-jvm.ts'
@@ -9,6 +9,7 @@ import { CHOICE_TRADES } from './plan-choice.ts'
 import type { PlanChoice } from './plan-choice.ts'
 import type { SearchKnob } from '../../../config/catalogue/search-knob.ts'
 import { editedPlan } from '../../../plan/steps/plan-overlay.ts'
+import { heapOf } from '../../../plan/model/heap.ts'
 
 /** The pauses of other collectors than G1 grow with the heap: above this size they approach the time limits of an ensemble. */
 const LONG_PAUSES_MIB = 4_096
@@ -116,9 +117,8 @@ function wordsOf(key: JvmKey, plan: RunPlan, machine: JvmMachine): readonly stri
   }
 }
 
-export function heapMiBOf({ apache }: RunPlan): number {
-  const heapBytes = apache?.heapBytes ?? null
-  return heapBytes === null ? HEAP_DEFAULT_MIB : Math.round(heapBytes / 2 ** 20)
+export function heapMiBOf(plan: RunPlan): number {
+  return Math.round(heapOf(plan).bytes / 2 ** 20)
 }
 
 function startingWith(start: string, others: readonly string[]): readonly string[] {

@@ -1,0 +1,57 @@
+/** The heap of the test servers. Their command line and all reports read it here. `plan/steps/heap-sources` chooses it. */
+import { MIB } from '../../base/kernel/units.ts'
+import { BY_DEFAULT, byFlag } from './origin.ts'
+import type { Origin, RunPlan } from './plan.ts'
+
+/** The default heap of zkServer.sh, without allocation at startup. */
+export const HEAP_DEFAULT_MIB = 1_000
+
+/** The heaps of all servers of a machine together. The rest is for the JVMs themselves, the load generator and the page cache. */
+export const HEAPS_SHARE_MAX = 0.5
+
+export const HEAP_FLAG = byFlag('--heap')
+
+const FOR_THE_STATE: Origin = { kind: 'step', name: 'the state' }
+
+export interface ChosenHeap {
+  readonly bytes: number
+  readonly origin: Origin
+}
+
+interface Heap extends ChosenHeap {
+  /**
+   * - `stated`: a flag, a file, a profile or a step of the command has chosen it
+   * - `for-state`: nothing states a heap, and the default is too small for the data and the watches
+   * - `default`: that of zkServer.sh. Only this heap starts small and grows
+   */
+  readonly kind: 'stated' | 'for-state' | 'default'
+}
+
+export function heapOf({ apache, state }: Pick<RunPlan, 'apache' | 'state'>): Heap {
+  if (apache !== null && apache.heapBytes !== null)
+    return { kind: 'stated', bytes: apache.heapBytes, origin: apache.heapOrigin ?? savedOrigin(apache) }
+  // With --java-env, files without a heap stand for the default.
+  if (state?.heapBytes !== undefined && apache?.javaEnv === undefined)
+    return { kind: 'for-state', bytes: state.heapBytes, origin: FOR_THE_STATE }
+  return { kind: 'default', bytes: HEAP_DEFAULT_MIB * MIB, origin: BY_DEFAULT }
+}
+
+/** The heap as an option for the start of a server; null: the default of its engine. */
+export function heapOptionOf(plan: Pick<RunPlan, 'apache' | 'state'>): number | null {
+  const { kind, bytes } = heapOf(plan)
+  return kind === 'default' ? null : bytes
+}
+
+/** Has no effect with other engines than Apache ZooKeeper. @param heap null removes the stated heap */
+export function withHeap(plan: RunPlan, heap: ChosenHeap | null): RunPlan {
+  if (plan.apache === null) return plan
+  const apache = { ...plan.apache, heapBytes: heap?.bytes ?? null, ...(heap && { heapOrigin: heap.origin }) }
+  if (heap === null) delete apache.heapOrigin
+  return { ...plan, apache }
+}
+
+/** For the plans of releases up to 0.10.0. */
+function savedOrigin({ heapBytes, heapFrom, javaEnv }: NonNullable<RunPlan['apache']>): Origin {
+  const file = (heapBytes === javaEnv?.fallbackHeapBytes ? null : javaEnv?.file) ?? heapFrom
+  return file === undefined ? HEAP_FLAG : { kind: 'file', file }
+}
