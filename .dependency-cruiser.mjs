@@ -128,6 +128,7 @@ export const mayImport = {
       'harness/fault',
       'harness/measure',
       'tools/experiment',
+      'tools/fsck',
     ],
     fsck: ['base', 'protocol/wire', ...OF_THE_USER, 'engine', 'harness/snapshot'],
     learn: [

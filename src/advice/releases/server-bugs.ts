@@ -271,7 +271,7 @@ export const SERVER_BUGS: readonly KnownBug[] = [
     harm: 'leaves-quorum',
     title: 'A follower fails to rejoin while clients write.',
     about:
-      'A commit that arrives during the catch-up finds no proposal, and the follower starts another election. On a busy ensemble this can repeat for a long time, for example in a rolling restart.',
+      'A commit that arrives during the catch-up finds no proposal, and the follower starts another election. On a busy ensemble this can repeat for a long time, for example in a rolling restart. The follower then logs the same transactions twice, and a later start applies both copies; zktune fsck finds them.',
     since: ['3.5.10', '3.6.3'],
     isFirstKnown: true,
     fixed: ['3.9.3'],

@@ -31,8 +31,8 @@ const PURGE = { failures: [], usedBy: ['DatadirCleanupManager', 'PurgeTxnLog'] }
 
 const RECORDS = {
   // The leader scans the log file that has the position of a follower, and copies the rest of it into its heap.
-  snapCount: { failures: LONG_LOG, harmful: 'higher', usedBy: ['SyncRequestProcessor', 'ZooKeeperServer'] },
-  snapSizeLimitInKb: { failures: LONG_LOG, harmful: 'higher', usedBy: ['SyncRequestProcessor', 'ZooKeeperServer'] },
+  snapCount: { failures: LONG_LOG, usedBy: ['SyncRequestProcessor', 'ZooKeeperServer'] },
+  snapSizeLimitInKb: { failures: LONG_LOG, usedBy: ['SyncRequestProcessor', 'ZooKeeperServer'] },
   txnLogSizeLimitInKb: { failures: [...LONG_LOG, 'empty-server', 'write-burst'], usedBy: ['FileTxnLog'] },
   snapshotSizeFactor: { failures: ['long-absence'], usedBy: ['ZKDatabase', 'LearnerHandler'] },
   // The padding counts towards both size limits.

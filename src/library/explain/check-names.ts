@@ -3,6 +3,7 @@ import { explainedAs, type NameExplanation } from '../../advice/explain/explain-
 import { HARD_LIMITS } from '../../advice/sizing/hard-limits.ts'
 import { PROMISE_TEXTS } from '../../report/verify/verify-document.ts'
 import { FOUR_LETTER_WORDS } from '../../tools/verify/rehearsal/request-names.ts'
+import { FAILURES } from '../../config/catalogue/failures.ts'
 
 const FSCK_RULES = {
   'assumed-setting': 'The result depends on a setting that fsck could not read.',
@@ -68,12 +69,16 @@ export function checkExplanations(): readonly NameExplanation[] {
     ([kind, { trigger, cure }]) => [`${kind}-limit`, `${trigger} ${cure}`] as const,
   )
   const words = FOUR_LETTER_WORDS.map((word) => [word, `The servers answer the four-letter word ${word}.`] as const)
+  const failures = Object.entries(FAILURES).map(
+    ([name, { event }]) => [name, `The new files must do as well as the old ones when ${event}.`] as const,
+  )
   return [
     ...explainedAs('rule of fsck', { ...FSCK_RULES, ...Object.fromEntries(limits) }),
     ...explainedAs('guarantee of verify', {
       ...PROMISE_TEXTS,
       'synced-reads': PROMISE_TEXTS['synced-reads-linearizable'],
     }),
+    ...explainedAs('failure in a rehearsal', Object.fromEntries(failures)),
     ...explainedAs('part of a rehearsal', { ...REHEARSAL_PARTS, ...Object.fromEntries(words) }),
   ]
 }

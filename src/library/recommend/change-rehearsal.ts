@@ -30,8 +30,6 @@ import { planFor } from '../plan/planner.ts'
 
 /** No rolling restart makes these changes. Their steps are in the recommendation. */
 const NOT_BY_RESTART = ['size', 'observers', 'security', 'dataLogDir']
-/** The budget has no time for more writes. The trials have measured the restart with the longer log. */
-const TESTED_SNAP_COUNT_MAX = 300_000
 
 interface RehearsalInputs {
   readonly request: RecommendRequest
@@ -137,7 +135,6 @@ async function rehearseChanges(
       ...(appliedGains(recommendation).some(({ candidate }) => 'forceSync' in candidate.settings)
         ? ['force-sync-off', 'forceSync']
         : []),
-      ...(listedChanges(restarted).some(isLongLog) ? ['snapCount'] : []),
       ...acceptedLosses(offersIn(recommendation)),
     ],
     ...(timeLimitMs === undefined ? {} : { timeLimitMs }),
@@ -160,8 +157,4 @@ async function rehearseChanges(
     ...(lackedTime && { lackedTime }),
     ...(hasOnlyGaps && { hasOnlyGaps }),
   }
-}
-
-function isLongLog({ key, to }: { readonly key: string; readonly to: unknown }): boolean {
-  return key === 'snapCount' && Number(to) > TESTED_SNAP_COUNT_MAX
 }

@@ -1,4 +1,4 @@
-import { seconds } from '../../base/text/numbers.ts'
+import { seconds, counted, sizeText } from '../../base/text/numbers.ts'
 import type {
   Difference,
   Rehearsal,
@@ -10,6 +10,11 @@ import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import { commandAfter, list, paragraph, right, table, warnings, type Document } from '../document/document.ts'
 import { outageText } from '../document/outage-text.ts'
 import { marked, strong, type Text } from '../document/text.ts'
+import {
+  failureText,
+  type FailureOutcome,
+  type FailureResult,
+} from '../../tools/verify/rehearsal/failures/failure-result.ts'
 
 const BUILT_IN =
   'This result applies only to the built-in engine. To rehearse for Apache ZooKeeper, use --engine apache.'
@@ -40,6 +45,7 @@ export function rehearsalDocument(rehearsal: Rehearsal, { engine }: VerifyResult
     list(later.map(({ direction, problem }) => `In the ${direction}, ${problem?.what}.`)),
     warnings([...steps.flatMap(({ warning }) => (warning === null ? [] : `${warning}.`)), ...rehearsal.warnings]),
     steps.length === 0 ? null : paragraph(outageText(rehearsal), ' ', FOLLOW_PLAN),
+    failureSection(rehearsal),
     acceptable.length === 0
       ? null
       : commandAfter(
@@ -62,6 +68,41 @@ function differenceTable(differences: readonly Difference[]): Document {
       ]
     }),
   )
+}
+
+const FAILURE_VERDICTS: Readonly<Record<FailureResult['verdict'], Text>> = {
+  'no-worse': 'no worse',
+  worse: strong('WORSE'),
+  'stated-cost': 'known cost',
+  'not-run': strong('NOT REHEARSED'),
+}
+
+function failureSection({ failures = [], failureWriteBytes = 0 }: Rehearsal): Document {
+  if (failures.length === 0) return null
+  const harms = failures.filter(({ verdict }) => verdict === 'worse' || verdict === 'stated-cost')
+  return [
+    paragraph(
+      `Failures on new servers, with writes of ${sizeText(failureWriteBytes)}. The times are the longest wait of a client. The old files run only if the new ones show a problem.`,
+    ),
+    table(
+      ['failure', ...right('old files', 'new files'), 'result'],
+      failures.map(({ name, before, after, verdict }) => [
+        name,
+        outcomeText(before),
+        outcomeText(after),
+        FAILURE_VERDICTS[verdict],
+      ]),
+    ),
+    list(
+      harms.map((each) => `${failureText(each)} Check ${each.settings.join(', ')}; zktune explain lists the costs.`),
+    ),
+  ]
+}
+
+function outcomeText(outcome: FailureOutcome | null): string {
+  if (outcome === null) return '-'
+  if (outcome.endedServers > 0) return `${counted(outcome.endedServers, 'server')} lost`
+  return outcome.breakdown === null ? `${seconds(outcome.longestWaitMs)} s` : 'did not recover'
 }
 
 /** The column of the table in which a problem shows. */

@@ -46,11 +46,11 @@ export function openClient(
   hosts: string,
   { tls, digest, sasl }: ClientAccess,
   sessionTimeoutMs = SESSION_TIMEOUT_MS,
-  settings: Pick<ClientOptions, 'hostOrder' | 'onState' | 'pausesAsJava'> = {},
+  settings: Partial<Pick<ClientOptions, 'hostOrder' | 'onState' | 'pausesAsJava' | 'network'>> = {},
 ): ZooKeeperClient {
   const client = new ZooKeeperClient({
-    ...settings,
     network: new RealNetwork(),
+    ...settings,
     clock: new RealClock(),
     entropy: new RealEntropy(),
     connectString: hosts,

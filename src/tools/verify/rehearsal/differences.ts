@@ -282,7 +282,7 @@ function whyNotGiven(key: string, view: ServerView, { settings, notHonoured }: R
   return whyWithheld({ key, value: wanted ?? '' }) ?? ignored ?? 'the test servers do not get this setting'
 }
 
-function allows(view: ServerView, word: string): boolean {
+export function allows(view: ServerView, word: string): boolean {
   return (view.written('4lw.commands.whitelist') ?? '').split(',').some((each) => ['*', word].includes(each.trim()))
 }
 

@@ -1,6 +1,5 @@
 import { BackupCheck } from './backup-check.ts'
 import { differencesOf } from './differences.ts'
-import { longLogFailure } from './long-log.ts'
 import { lastFailure } from './patience.ts'
 import type { CheckName, StepProblem } from './rehearsal.ts'
 import type { Scene } from './scene.ts'
@@ -25,6 +24,8 @@ export class FinalCheck {
   async problem(id: number): Promise<StepProblem | null> {
     const { change, ensemble, recording, accepted } = this.#scene
     const passed = new Set<CheckName>(['start', 'members', 'sessions', 'requests', 'writes', 'your-data'])
+    // These follow after the rollback, and report their own gaps.
+    passed.add('long-log').add('failures')
     if (ensemble.ids.length > 1) passed.add('catch-up').add('quiet-period')
     const open = differencesOf(change)
       .map(({ difference }) => difference)
@@ -45,7 +46,7 @@ export class FinalCheck {
 
   /** @returns false: it shows nothing, or it is no check of this method */
   async #run(name: CheckName, id: number): Promise<StepProblem | boolean> {
-    const { ensemble, patience, onPhase } = this.#scene
+    const { ensemble, patience } = this.#scene
     const { setup } = ensemble.serverOf(id)
     switch (name) {
       case 'tls-sessions':
@@ -62,9 +63,6 @@ export class FinalCheck {
           (await lastFailure(patience, async () => ((await isLogged()) ? null : true))) === null
         )
       }
-      case 'long-log':
-        onPhase('writing on a further server until snapCount causes a snapshot')
-        return (await longLogFailure(this.#scene, setup)) === null
       default:
         return false
     }

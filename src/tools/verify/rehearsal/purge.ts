@@ -30,7 +30,10 @@ export function firstNewSnapshot(server: ServerFiles): string | null {
  * @param spare a snapshot of another new server. A follower writes its first one only after `snapCount` writes
  */
 export function purge(server: ServerFiles, spare: string): void {
-  for (const file of filesIn(server.dataDir, 'snapshot')) if (!isNew(file, server)) rmSync(file.path)
+  const old = filesIn(server.dataDir, 'snapshot').filter((file) => !isNew(file, server))
+  // From an older snapshot, the server would replay a part of its log that it never reads after a real purge.
+  if (firstNewSnapshot(server) === null && old.some(({ zxid }) => zxid > zxidOf(basename(spare)))) return
+  for (const { path } of old) rmSync(path)
   if (firstNewSnapshot(server) === null) copyFileSync(spare, join(server.dataDir, DATA_FOLDER, basename(spare)))
   const [oldest] = filesIn(server.dataDir, 'snapshot')
   const earlierLogs = filesIn(server.dataLogDir, 'log').filter(({ zxid }) => zxid <= (oldest?.zxid ?? 0n))
@@ -42,6 +45,10 @@ export function purge(server: ServerFiles, spare: string): void {
 function isNew({ path, zxid }: DataFile, { changedAtMs }: ServerFiles): boolean {
   const writtenAtMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
   return writtenAtMs > changedAtMs && zxid > 0n && !path.endsWith('.tmp') && (COMPRESSED.test(path) || hasEndMark(path))
+}
+
+function zxidOf(name: string): bigint {
+  return BigInt(`0x${name.split('.')[1]}`)
 }
 
 function hasEndMark(path: string): boolean {
@@ -61,9 +68,7 @@ function filesIn(parent: string, kind: 'snapshot' | 'log'): readonly DataFile[] 
   return readdirSync(folder)
     .flatMap((name) => {
       const [prefix, digits = ''] = name.split('.')
-      return prefix === kind && /^[\da-f]+$/.test(digits)
-        ? [{ path: join(folder, name), zxid: BigInt(`0x${digits}`) }]
-        : []
+      return prefix === kind && /^[\da-f]+$/.test(digits) ? [{ path: join(folder, name), zxid: zxidOf(name) }] : []
     })
     .sort((one, other) => Number(one.zxid - other.zxid))
 }

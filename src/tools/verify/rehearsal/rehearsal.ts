@@ -1,3 +1,5 @@
+import type { FailureResult } from './failures/failure-result.ts'
+
 /** The outcome of a rehearsal: the plan from one deployment to another, and the rollback. */
 export interface Rehearsal {
   /** `undecided`: nothing failed, but something is neither tested nor accepted, or the rehearsal ended early. */
@@ -28,6 +30,10 @@ export interface Rehearsal {
   readonly stages?: readonly RehearsalStage[]
   /** In their order. The change ends with its first failed step, and so does the rollback. */
   readonly steps: readonly RehearsalStep[]
+  /** The failures that concern the changed settings. Absent if a step has failed, and before release 0.11.0. */
+  readonly failures?: readonly FailureResult[]
+  /** The size of the values that the failures write; absent without failures. */
+  readonly failureWriteBytes?: number
   /** The longest wait of all steps. Absent without steps, and before release 0.3.0. */
   readonly longestWaitMs?: number
   /** The longest outage of all steps. */
@@ -69,6 +75,7 @@ export type CheckName =
   | 'snapshots'
   | 'purge'
   | 'long-log'
+  | 'failures'
   | 'backup'
   | 'restore'
   | 'your-data'

@@ -16,7 +16,7 @@ import { fill, withEarlySnapshots } from './fill.ts'
 import { lintFindings, parserFindings, type FileFindings } from './new-findings.ts'
 import { plannedChange, type PlannedChange } from './planned-change.ts'
 import type { CheckName, Difference, NotRehearsed, Rehearsal } from './rehearsal.ts'
-import { dataLossBugs } from './release-bugs.ts'
+import { dataLossBugs, repeatsText } from './release-bugs.ts'
 import { BACKUP, ignoreName, PURGED_ROLLBACK, REQUEST_NAMES, RESTORE } from './request-names.ts'
 import { ScriptRun } from './script-run.ts'
 import { lastServers, oldServer, type Planner } from './script.ts'
@@ -29,6 +29,11 @@ import { withOutages, type StepRecord } from './step-outages.ts'
 import { TestClients } from './test-clients.ts'
 import { upgradeFindings } from './upgrade-findings.ts'
 import { acceptableOf, rehearsalVerdict } from './verdict.ts'
+import { failureGaps } from './failures/failure-findings.ts'
+import type { FailureResult } from './failures/failure-result.ts'
+import { neededFailures } from './failures/needed-failures.ts'
+import { loadOf, rehearseFailures } from './failures/rehearse-failures.ts'
+import { serversWithRepeats } from './repeated-transactions.ts'
 
 export const REHEARSAL_SESSIONS = 5
 /** Leaves CPU time to the servers that start. */
@@ -74,7 +79,8 @@ interface Rehearsed extends Rehearsal {
 
 /**
  * Starts the old deployment in scratch folders, fills it until it has snapshots, and executes the plan of the change
- * while clients work. Then it takes the rollback. The result holds only for the engine of the plans.
+ * while clients work. Then it takes the rollback, and causes the failures that concern the changed settings.
+ * The result holds only for the engine of the plans.
  *
  * @throws ZktuneError NotSupported, see `plannedChange`; others when the old deployment does not run
  */
@@ -96,11 +102,13 @@ export async function rehearse(
     if (!signal.aborted) throw error
     return null
   })
-  const facts = { ...accountOf(change, run, options), requests: run?.requests ?? [] }
+  const failures = run !== null && hasPassedSteps(run) ? await failuresOf(change, options, signal, limit) : undefined
+  const facts = { ...accountOf(change, run && { ...run, failures }, options), requests: run?.requests ?? [] }
   const versions = [before, after].map(({ plan }) => plan.apache?.version ?? null)
   const observed = {
     ...facts,
     isComplete: run?.isComplete ?? false,
+    repeats: repeatsText(run?.repeatingIds ?? [], versions),
     releaseBugs: dataLossBugs(versions, Math.max(change.script.first.length, lastServers(change.script).length)),
   }
   if (run === null) {
@@ -111,24 +119,47 @@ export async function rehearse(
   options.onProgress?.({ phase: 'checking all answers', totalMs: null, opsPerSecond: null })
   const audit = await auditRun(saved, () => undefined, options.signal)
   const steps = withOutages(run, [...saved.history.operations, ...saved.history.creates])
+  const isCutShort = signal.aborted && failures?.some(({ verdict }) => verdict === 'not-run') === true
   const ignored = ignoredIn(audit, before.plan, options.ignored ?? [])
   return {
     ...rehearsalVerdict({
       ...observed,
       steps,
+      failures: failures ?? [],
+      wasCutShort: isCutShort,
       promises: audit.promises,
       ignored,
       whyEarly: saved.run.partial ? early() : null,
     }),
     ...facts,
-    acceptable: acceptableOf({ ...facts, steps }),
+    acceptable: acceptableOf({ ...facts, steps, failures: failures ?? [] }),
+    ...(failures?.length ? { failures, failureWriteBytes: loadOf(change).writeBytes } : {}),
     stages: run.stages,
     steps,
     longestWaitMs: Math.max(0, ...steps.map(({ waitMs = 0 }) => waitMs)),
     longestOutageMs: Math.max(0, ...steps.map(({ outageMs }) => outageMs)),
-    ...(saved.run.partial && limit?.aborted === true ? { lackedTime: true } : {}),
+    ...((saved.run.partial || isCutShort) && limit?.aborted === true ? { lackedTime: true } : {}),
     record: { saved, audit, ignored },
   }
+}
+
+function hasPassedSteps({ isComplete, steps, saved }: Run): boolean {
+  return isComplete && !saved.run.partial && steps.every(({ problem }) => problem === null)
+}
+
+function failuresOf(
+  change: PlannedChange,
+  { accepted = [], onProgress }: RehearsalOptions,
+  signal: AbortSignal,
+  limit: AbortSignal | null,
+): Promise<readonly FailureResult[]> {
+  const differences = differencesOf(change).map(({ difference }) => difference)
+  const needed = neededFailures(change, differences).filter(({ name }) => !accepted.includes(name))
+  return rehearseFailures(change, needed, {
+    signal,
+    whyStopped: () => (limit?.aborted === true ? 'the time was over' : 'the rehearsal was interrupted'),
+    onPhase: (phase) => onProgress?.({ phase, totalMs: null, opsPerSecond: null }),
+  })
 }
 
 /** As `rehearse`, but it begins again after an event from outside. @throws Disturbed, see `undisturbed` */
@@ -154,11 +185,14 @@ type Account = Omit<Rehearsal, 'verdict' | 'reason' | 'acceptable' | 'requests' 
 /** Everything about a change that is no step. @param run null: no server has started */
 export function accountOf(
   change: PlannedChange,
-  run: Pick<Run, 'findings' | 'shown' | 'passed'> | null,
+  run:
+    | (Pick<Run, 'findings' | 'shown' | 'passed'> & { readonly failures?: readonly FailureResult[] | undefined })
+    | null,
   { accepted = [], gaps = [] }: Pick<RehearsalOptions, 'accepted' | 'gaps'>,
 ): Account {
   const compared = differencesOf(change, run?.shown)
-  const differences = compared.map(({ difference }) => confirmed(difference, run?.passed ?? null))
+  const ofFailures = failureGaps(change, run?.failures ?? [])
+  const differences = compared.map(({ difference }) => withGap(confirmed(difference, run?.passed ?? null), ofFailures))
   const undoLimits = compared.flatMap(({ difference: { name }, undo }) =>
     undo === null ? [] : `The old value of ${name} reverts the change only until ${undo.until}. ${undo.afterwards}`,
   )
@@ -185,6 +219,7 @@ export function accountOf(
     BACKUP,
     RESTORE,
     PURGED_ROLLBACK,
+    ...neededFailures(change, differences).map(({ name }) => name),
   ]
   return {
     differences,
@@ -202,6 +237,13 @@ function confirmed({ testedBy, ...rest }: Difference, passed: ReadonlySet<CheckN
   if (testedBy === undefined) return rest
   if (passed === null || passed.has(testedBy)) return { ...rest, testedBy }
   return { ...rest, untested: `the check "${testedBy}" depends on it, but did not run or did not work` }
+}
+
+function withGap(difference: Difference, gaps: readonly NotRehearsed[]): Difference {
+  const gap = gaps.find(({ name }) => name === difference.name)
+  if (gap === undefined || difference.untested !== null) return difference
+  const { testedBy: _, ...rest } = difference
+  return { ...rest, untested: gap.reason, ...(gap.risk === undefined ? {} : { risk: gap.risk }) }
 }
 
 /** The leader of Apache ZooKeeper answers `sync` on its own. It can do that with any settings, so it is no fault of the change. */
@@ -223,6 +265,8 @@ interface Run extends StepRecord {
   readonly requests: readonly string[]
   readonly findings: FileFindings
   readonly shown: ShownState
+  /** The servers whose logs have transactions twice. */
+  readonly repeatingIds: readonly number[]
 }
 
 async function record(change: PlannedChange, options: RehearsalOptions, signal: AbortSignal): Promise<Run> {
@@ -280,6 +324,7 @@ async function record(change: PlannedChange, options: RehearsalOptions, signal: 
     javaClients: recording.javaClients,
     requests: run.service.requests.working,
     shown: run.service.state.shown,
+    repeatingIds: serversWithRepeats(ensemble),
     findings: { ...parsed, untested: [...parsed.untested, ...run.untested] },
   }
 }

@@ -27,3 +27,19 @@ export function dataLossBugs(versions: readonly (string | null)[], serverCount: 
   }
   return null
 }
+
+/** After this bug, a follower logs the transactions of its catch-up a second time. */
+const REPEATS_BUG = 'ZOOKEEPER-4394'
+
+/** @param ids the servers whose logs have transactions twice @returns sentences after a blank; empty without such servers */
+export function repeatsText(ids: readonly number[], versions: readonly (string | null)[]): string {
+  if (ids.length === 0) return ''
+  const bug = KNOWN_BUGS.find(({ id }) => id === REPEATS_BUG)
+  const version = versions.find((each) => {
+    const release = exactRelease(each)
+    return bug !== undefined && release !== null && affects(bug, release) === true
+  })
+  const cause =
+    version === undefined ? '' : ` In ${version}, the known bug ${REPEATS_BUG} can cause that in any rolling restart.`
+  return ` The log of server ${ids.join(', ')} has transactions twice.${cause}`
+}

@@ -1,6 +1,7 @@
 /** The names of the things that clients try in a rehearsal. `--ignore` and offers accept a loss by these names. */
 
 import type { RunPlan } from '../../../plan/model/plan.ts'
+import { FAILURE_NAMES } from '../../../config/catalogue/failures.ts'
 
 export const FOUR_LETTER_WORDS = [
   'conf',
@@ -70,6 +71,7 @@ export const REHEARSAL_PARTS: readonly string[] = [
   APACHE_PARSER,
   HEARTBEATS,
   KERBEROS,
+  ...FAILURE_NAMES,
   'jvm.heapMiB',
   'jvm.collector',
   'container.memoryMiB',

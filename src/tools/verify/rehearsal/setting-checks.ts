@@ -16,8 +16,6 @@ export interface SettingChange {
 type Doubt = (change: SettingChange) => string | null
 
 export const LOWER_LIMIT = 'the test data and clients do not reach the lower limit'
-/** The most writes that a rehearsal sends to cause one snapshot. */
-const LONG_LOG_WRITES_MAX = 1_000_000
 const RETAINED_SNAPSHOTS_MAX = 10
 const WRITE_DELAY_MAX_MS = 100
 const MORE_FILES = 'the servers keep more files, and no step fills your volume'
@@ -126,7 +124,9 @@ export const SETTING_CHECKS: readonly (readonly [keys: RegExp, check: CheckName,
   [/^audit\.enable$/, 'writes', TURNED_ON],
 
   [/^(snapshot\.compression\.method|digest\.enabled)$/, 'snapshots'],
-  [/^snapCount$/, 'long-log', unless(({ is }) => is <= LONG_LOG_WRITES_MAX, 'no step writes that many transactions')],
+  [/^(snapCount|(snap|txnLog)SizeLimitInKb)$/, 'long-log'],
+  [/^snapshotSizeFactor$/, 'long-log', unless(({ next }) => next.voters.length >= 3, 'no follower can be stopped')],
+  [/^(globalOutstandingLimit|clientPortListenBacklog)$/, 'failures'],
   [/^autopurge\.purgeInterval$/, 'purge', PURGING, unless(({ was, is }) => !(was > 0) || is <= was, MORE_FILES)],
   [
     /^autopurge\.snapRetainCount$/,

@@ -3,10 +3,16 @@ import { verdictOf, type AuditResult, type PromiseName } from '../audit/audit-hi
 import type { Rehearsal } from './rehearsal.ts'
 import type { ReleaseBugs } from './release-bugs.ts'
 import { ignoreName } from './request-names.ts'
+import { failureText } from './failures/failure-result.ts'
 
 const NAMES_SHOWN = 4
 
-export interface Observed extends Pick<Rehearsal, 'steps' | 'changes' | 'notRehearsed' | 'errors' | 'accepted'> {
+export interface Observed extends Pick<
+  Rehearsal,
+  'steps' | 'changes' | 'notRehearsed' | 'errors' | 'accepted' | 'failures'
+> {
+  /** The time or the user has ended the failures. */
+  readonly wasCutShort?: boolean
   /** Whether every action of the plan and of its rollback has run. */
   readonly isComplete: boolean
   readonly promises: AuditResult['promises']
@@ -14,6 +20,8 @@ export interface Observed extends Pick<Rehearsal, 'steps' | 'changes' | 'notRehe
   /** A sentence; null: the rehearsal ran to its end. */
   readonly whyEarly: string | null
   readonly releaseBugs: ReleaseBugs | null
+  /** See `repeatsText`. */
+  readonly repeats?: string
 }
 
 export function rehearsalVerdict(observed: Observed): Pick<Rehearsal, 'verdict' | 'reason' | 'hasOnlyGaps'> {
@@ -26,11 +34,20 @@ export function rehearsalVerdict(observed: Observed): Pick<Rehearsal, 'verdict' 
   const audit = verdictOf(promises, ignored)
   const found = promises.find(({ promise, verdict }) => verdict === audit && !ignored.includes(promise))
   if (audit === 'violated')
-    return { verdict: 'failed', reason: `The ensemble broke the guarantee ${found?.promise}.${bugsText(observed)}` }
+    return {
+      verdict: 'failed',
+      reason: `The ensemble broke the guarantee ${found?.promise}.${observed.repeats ?? ''}${bugsText(observed)}`,
+    }
+  const worse = observed.failures?.find(({ verdict }) => verdict === 'worse')
+  if (worse !== undefined) return { verdict: 'failed', reason: failureText(worse) }
   if (observed.whyEarly !== null) return { verdict: 'undecided', reason: observed.whyEarly }
   if (!observed.isComplete) return { verdict: 'undecided', reason: 'Not every server was changed and rolled back.' }
   if (audit !== 'held') return { verdict: 'undecided', reason: `The audit is undecided: ${found?.reason}.` }
   const open = observed.notRehearsed.filter(isOpen).map(({ name }) => name)
+  if (observed.wasCutShort === true) {
+    const settings = (observed.failures ?? []).flatMap((each) => (each.verdict === 'not-run' ? each.settings : []))
+    return { verdict: 'undecided', reason: `No step failed. Not rehearsed in failures: ${namesText(settings)}.` }
+  }
   if (open.length > 0)
     return {
       verdict: 'undecided',
@@ -46,12 +63,13 @@ export function rehearsalVerdict(observed: Observed): Pick<Rehearsal, 'verdict' 
 
 /** An error of the files is not offered, and nothing is offered after a failure that no name accepts. */
 export function acceptableOf(
-  facts: Pick<Rehearsal, 'steps' | 'notRehearsed' | 'errors' | 'accepted'>,
+  facts: Pick<Rehearsal, 'steps' | 'notRehearsed' | 'errors' | 'accepted' | 'failures'>,
 ): readonly string[] {
   const { steps, notRehearsed, errors, accepted } = facts
   const problem = steps.find((step) => step.problem !== null)?.problem ?? null
   if (errors.some(({ name }) => !accepted.includes(name)) || (problem !== null && problem.losses === undefined))
     return []
+  if (facts.failures?.some(({ verdict }) => verdict === 'worse') === true) return []
   const names = [...(problem?.losses ?? []), ...notRehearsed.map(({ name }) => name)]
   return [...new Set(names.filter((name) => !accepted.includes(name)).map(ignoreName))]
 }

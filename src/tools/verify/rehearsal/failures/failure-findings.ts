@@ -1,0 +1,33 @@
+/** What the failures mean for the result of a rehearsal. */
+import type { PlannedChange } from '../planned-change.ts'
+import type { NotRehearsed } from '../rehearsal.ts'
+import { limitOf, logFileLimitBytes } from './failure-load.ts'
+import type { FailureResult } from './failure-result.ts'
+import { loadOf } from './rehearse-failures.ts'
+
+const LOG_LIMITS = ['snapCount', 'snapSizeLimitInKb', 'txnLogSizeLimitInKb']
+const LARGE_WRITES =
+  'With large writes, a follower that returns can fill the heap of the leader. txnLogSizeLimitInKb prevents that.'
+
+/** The settings about whose failures the results say too little. */
+export function failureGaps(change: PlannedChange, results: readonly FailureResult[]): readonly NotRehearsed[] {
+  // The first certain harm ends the failures.
+  if (results.some(({ verdict }) => verdict === 'worse')) return []
+  return results.flatMap(({ name, settings, verdict, what }): readonly NotRehearsed[] => {
+    if (verdict === 'not-run')
+      return settings.map((key) => ({ name: key, reason: `not rehearsed in the failure ${name}: ${what}` }))
+    if (name !== 'long-absence' || !hasUnknownCatchUp(change)) return []
+    const reason = 'its harm depends on the size of your writes, which is unknown; add --tree or --from'
+    return settings.filter((key) => LOG_LIMITS.includes(key)).map((key) => ({ name: key, reason, risk: LARGE_WRITES }))
+  })
+}
+
+/** Without a limit for its files, a log grows with the size of the writes. */
+function hasUnknownCatchUp(change: PlannedChange): boolean {
+  const load = loadOf(change)
+  if (change.after.plan.apache === null || load.knowsWrites) return false
+  return change.servers.some(({ from: { view: old }, to: { view: next } }) => {
+    const isRaised = (key: string): boolean => limitOf(key, next) > limitOf(key, old)
+    return logFileLimitBytes(next) === Infinity && LOG_LIMITS.some(isRaised)
+  })
+}
