@@ -6,7 +6,7 @@ import { TEMPLATE_ENDING } from '../config/formats/template.ts'
 import type { StageServer } from '../advice/rollout/change-plan.ts'
 import { identityOf } from './user-files.ts'
 
-const SCRIPT = /java\.env|zookeeper-env\.sh|environment|hbase-env\.sh|jvm\.config/
+const SCRIPT = /java\.env|zookeeper-env\.sh|environment|hbase-env(?:-zookeeper|-master)?\.sh|jvm\.config/
 const COMPOSE_FILE = /^(docker-)?compose\.ya?ml/
 /** The rest of a name after these endings marks a draft or a backup. */
 const UP_TO_ENDING = /^.*\.(properties|conf|service|env|xml|ya?ml|j2|erb)\b/

@@ -96,14 +96,17 @@ interface HbaseEnvironment {
 /**
  * @param site the path of hbase-site.xml
  * @param isStandalone true if the master runs ZooKeeper in its own JVM
- * @returns null without an hbase-env.sh
+ * @returns null without a shell file
  */
 export function hbaseEnvironment(site: string, files: UserFiles, isStandalone: boolean): HbaseEnvironment | null {
-  const found = shellFile(site, HBASE_JVM_FILE, files)
-  if (found === null) return null
+  // bin/hbase includes the file of its command after the general one.
+  const names = [HBASE_JVM_FILE, `hbase-env-${isStandalone ? 'master' : 'zookeeper'}.sh`]
+  const all = names.flatMap((name) => shellFile(site, name, files) ?? [])
+  const last = all.at(-1)
+  if (last === undefined) return null
   const variable = isStandalone ? 'HBASE_MASTER_OPTS' : 'HBASE_ZOOKEEPER_OPTS'
   const shell = shellFor(hbaseScript(variable), (path) => shellFile(site, path, files))
-  shell.read(found)
+  for (const each of all) shell.read(each)
   const script = hbaseScript(variable, plainText(shell.values.get('HBASE_OPTS') ?? []) === '' ? 'empty' : 'set')
   const heap = shell.values.get('HBASE_HEAPSIZE') ?? []
   // HBase reads a size without a unit as MiB.
@@ -111,7 +114,7 @@ export function hbaseEnvironment(site: string, files: UserFiles, isStandalone: b
     shell.values.set('HBASE_HEAPSIZE', [...heap, { text: 'm', origin: null, doubt: null }])
   const manages = plainText(shell.values.get('HBASE_MANAGES_ZK') ?? []).trim()
   return {
-    jvm: jvmOptionsOf(found.file, script, shell),
+    jvm: jvmOptionsOf(last.file, script, shell),
     startsServers: /^(true|false)$/.test(manages) ? manages === 'true' : null,
   }
 }

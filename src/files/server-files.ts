@@ -11,7 +11,13 @@ import { ZktuneError, shownFacts } from '../base/kernel/errors.ts'
 import { whyElsewhere } from './own-server.ts'
 import { decodedText, formatOf, isOtherFormat } from '../config/formats/configuration-format.ts'
 import { readHadoopXml, rootElement } from '../config/formats/hadoop-xml.ts'
-import { hasServerSettings, HBASE_SITE, hbaseLines, isStandalone } from '../config/formats/hbase-site.ts'
+import {
+  hasServerSettings,
+  HBASE_SITE,
+  hbaseLines,
+  isStandalone,
+  STANDALONE_KEYS,
+} from '../config/formats/hbase-site.ts'
 import { secretFile, type DeployedServer, type Deployment, type TextFile } from '../config/deployment/deployment.ts'
 import { findEntry, javaTrim, readProperties } from '../config/zoocfg/properties.ts'
 import type { StartingServer } from '../plan/steps/deployed-settings.ts'
@@ -269,9 +275,10 @@ function checkedServer(server: DeployedServer, file: string): DeployedServer {
 
 /** @throws ZktuneError BadConfigValue if there is no zoo.cfg for it */
 function serverOfScript(file: string, files: UserFiles, named: string | null): DeployedServer {
-  const site = basename(file) === HBASE_JVM_FILE ? files.decoded(besidePath(file, HBASE_SITE)) : null
+  const isOfHbase = /^hbase-env(-zookeeper|-master)?\.sh$/.test(basename(file))
+  const site = isOfHbase ? files.decoded(besidePath(file, HBASE_SITE)) : null
   if (site !== null) return hbaseServer(site.file, site.text, files)
-  if (basename(file) === HBASE_JVM_FILE) throw withoutConfiguration(file, HBASE_SITE)
+  if (isOfHbase) throw withoutConfiguration(file, HBASE_SITE)
   const names = [`zoo.cfg${TEMPLATE_ENDING.exec(file)?.[0] ?? ''}`, 'zoo.cfg']
   const configuration = named ?? names.map((name) => besidePath(file, name)).find((each) => files.bytes(each) !== null)
   if (configuration === undefined) throw withoutConfiguration(file, 'zoo.cfg')
@@ -352,11 +359,20 @@ function hbaseServer(file: string, text: string, files: UserFiles): DeployedServ
   const environment = isOfHbase ? hbaseEnvironment(file, files, isStandalone(properties)) : null
   if (hasServerSettings(properties) || environment?.startsServers === true) {
     const lines = hbaseLines(properties)
-    const made = { writer: 'HBase', lines: new Secret(lines), place: { line: 1, column: 1 }, name: null } as const
+    const inMaster = isStandalone(properties) ? ({ isInHbaseJvm: true } as const) : null
+    const made = {
+      writer: 'HBase',
+      lines: new Secret(lines),
+      place: { line: 1, column: 1 },
+      name: null,
+      ...inMaster,
+    } as const
     const isUnused = environment?.startsServers === false
     const note = isUnused
       ? `${file}: ${HBASE_JVM_FILE} sets HBASE_MANAGES_ZK=false, so no ZooKeeper server uses these settings. Specify the zoo.cfg of your servers.`
-      : `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
+      : inMaster !== null
+        ? `${file}: without hbase.cluster.distributed=true, HBase runs one ZooKeeper server inside its own JVM. That server has no purge, and reads only ${STANDALONE_KEYS.join(', ')}. zktune does not size that JVM.`
+        : `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
     return {
       file,
       text: new Secret(`${lines.map((line) => line.text).join('\n')}\n`),

@@ -1,12 +1,29 @@
 /** The differences of two servers with their JVMs and their limits. */
 import { sizeText } from '../../base/text/numbers.ts'
-import { CPU_LIMIT, cpuLimitOf, cpuLimitText, MEMORY_LIMIT, memoryLimitOf } from '../../config/deployment/cpu-limit.ts'
+import {
+  CPU_LIMIT,
+  cpuLimitOf,
+  cpuLimitText,
+  MEMORY_LIMIT,
+  memoryLimitOf,
+  CPU_PINNING,
+  QUOTA_PERIOD,
+  QUOTA_PERIOD_MS,
+} from '../../config/deployment/cpu-limit.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { initialHeapBytesOf, isOtherTuning, tuningOf } from '../../config/deployment/tuning-options.ts'
 import type { ChangePlan } from '../rollout/change-plan.ts'
 import { optionOrigin } from './effective-jvm.ts'
-import { collectorEffect, cpuLimitEffect, heapEffect, memoryLimitEffect, tuningEffect } from './resource-effects.ts'
+import {
+  collectorEffect,
+  cpuLimitEffect,
+  heapEffect,
+  memoryLimitEffect,
+  tuningEffect,
+  pinningEffect,
+  quotaPeriodEffect,
+} from './resource-effects.ts'
 import { sortedByGroup, valueDifferences, type DifferingValue, type ValueDifference } from './value-diff.ts'
 
 const UNSET: DifferingValue = { value: null, origin: { kind: 'default' } }
@@ -86,23 +103,37 @@ const LIMITS = [
     effect: cpuLimitEffect,
   },
   { key: MEMORY_LIMIT, read: memoryLimitOf, text: sizeText, effect: memoryLimitEffect },
+  { key: QUOTA_PERIOD, read: quotaPeriodOf, text: (ms: number) => `${ms} ms`, effect: quotaPeriodEffect },
+  { key: CPU_PINNING, read: pinnedCoresOf, text: cpuLimitText, effect: pinningEffect },
 ]
+
+function quotaPeriodOf({ host }: DeployedServer): number {
+  return host?.quotaPeriodMs ?? QUOTA_PERIOD_MS
+}
+
+function pinnedCoresOf({ host }: DeployedServer): number | null {
+  return host?.pinnedCores ?? null
+}
 
 function limitDifferences(one: DeployedServer, other: DeployedServer): readonly ValueDifference[] {
   // A zoo.cfg alone says nothing about limits.
   if ([one, other].some(({ container, unit }) => (container ?? unit) === undefined)) return []
-  return LIMITS.filter(({ read }) => read(one) !== read(other)).map(({ key, read, text, effect }) => {
-    const valueOf = (server: DeployedServer): DifferingValue => {
-      const amount = read(server)
-      const rule = `limit of the ${server.container === undefined ? 'service' : 'container'}`
-      return amount === null ? UNSET : { value: text(amount), origin: { kind: 'derived', rule } }
-    }
-    return {
-      key,
-      group: 'limits',
-      unit: null,
-      values: [valueOf(one), valueOf(other)],
-      effect: effect(read(one), read(other)),
-    }
-  })
+  // The period matters only if both have a quota. Otherwise the limit is the difference.
+  const hasQuotas = [one, other].every((server) => cpuLimitOf(server) !== null)
+  return LIMITS.filter(({ key, read }) => read(one) !== read(other) && (key !== QUOTA_PERIOD || hasQuotas)).map(
+    ({ key, read, text, effect }) => {
+      const valueOf = (server: DeployedServer): DifferingValue => {
+        const amount = read(server)
+        const rule = `limit of the ${server.container === undefined ? 'service' : 'container'}`
+        return amount === null ? UNSET : { value: text(amount), origin: { kind: 'derived', rule } }
+      }
+      return {
+        key,
+        group: 'limits',
+        unit: null,
+        values: [valueOf(one), valueOf(other)],
+        effect: effect(read(one), read(other)),
+      }
+    },
+  )
 }

@@ -50,3 +50,16 @@ export function memoryLimitEffect(before: number | null, after: number | null): 
     ? 'more room for the heap and the page cache'
     : 'less room for the heap and the page cache; the kernel kills a server above the limit'
 }
+
+/** In milliseconds. */
+export function quotaPeriodEffect(before: number | null, after: number | null): string {
+  const pause = `a server that has used its quota pauses for up to ${after} ms`
+  return (after ?? 0) < (before ?? 0) ? `${pause}, but a short burst reaches the quota sooner` : pause
+}
+
+/** In cores; null: not pinned. */
+export function pinningEffect(before: number | null, after: number | null): string {
+  return (after ?? Infinity) > (before ?? Infinity)
+    ? 'the server can use more cores, and Java sizes its thread pools for them'
+    : 'the server can use fewer cores, and Java sizes its thread pools for them'
+}

@@ -94,6 +94,11 @@ export const STORAGE_CHECKS: Checks = {
   'autopurge-disabled': onKey('autopurge.purgeInterval', (server) => {
     const written = server.written('autopurge.purgeInterval')
     if (written !== null && javaLong(written) === null) return null // from 3.10 on, it can have a unit
+    if (server.files.made?.isInHbaseJvm === true)
+      return {
+        what: 'standalone HBase starts no purge',
+        mend: 'Run org.apache.zookeeper.server.PurgeTxnLog from a daily job, or let HBase start a separate server with hbase.cluster.distributed=true.',
+      }
     const hours = server.number('autopurge.purgeInterval') ?? 0
     return hours <= 0 ? `autopurge.purgeInterval is ${written ?? 'not set'}` : null
   }),

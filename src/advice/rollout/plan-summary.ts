@@ -50,6 +50,8 @@ export function planSummary(plan: ChangePlan, hasOwnOrder = true): string {
     return `Outage: clients cannot work during ${outages === rounds ? '' : `${outages} of `}${work}.${expiry}`
   if (!hasOwnOrder)
     return `${work}, in an order that zktune cannot choose. Clients can see several elections, or a lost quorum.${expiry}`
-  const pause = hasNewAddresses(plan) ? 'for elections and for the new addresses of pods' : 'only for elections'
+  const pause = hasNewAddresses(plan)
+    ? 'for elections and for the new addresses of pods'
+    : 'for elections and catch-ups'
   return `${work}; ${plan.hasKnownList ? `clients pause ${pause}` : 'an outage with fewer than three voters'}.${expiry}`
 }

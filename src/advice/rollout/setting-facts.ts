@@ -8,6 +8,7 @@ import type { ValueChange } from '../../config/deployment/fix.ts'
 import { changedKeys, listValues, textOf, withId, type Server, type Sides } from './ensemble.ts'
 import { needsRestart } from './server-values.ts'
 import { movesBetween } from './storage.ts'
+import type { DeployedServer } from '../../config/deployment/deployment.ts'
 
 export interface SettingFacts {
   readonly key: string
@@ -40,14 +41,33 @@ function factsOf(key: string, old: Server, next: Server): SettingFacts {
   return settingFacts(
     { key, from: textOf(old, key), to: textOf(next, key) },
     (name) => textOf(next, name) ?? listValues(next.members).get(name) ?? null,
+    runsElsewhere(next.source),
   )
 }
 
-export function settingFacts({ key, from, to }: ValueChange, other: SettingChange['other']): SettingFacts {
+/** The answers of running servers say nothing about their platform, and neither does the empty file of a single fix. */
+function runsElsewhere({ container, operator, isRunning, text }: DeployedServer): boolean {
+  return container?.platform !== 'kubernetes' && operator === undefined && isRunning !== true && text.reveal() !== ''
+}
+
+export function settingFacts(
+  { key, from, to }: ValueChange,
+  other: SettingChange['other'],
+  isOutsideKubernetes = false,
+): SettingFacts {
   const knob = findKnob(key)
   const record: Pick<KnobRecord, 'rollout' | 'undo'> | null = RESOURCES.get(key) ?? knob
   const fallback = String(knob?.default ?? '')
-  const change = { key, from, to, before: from ?? fallback, after: to ?? fallback, other, defaultOf: defaultNumber }
+  const change = {
+    key,
+    from,
+    to,
+    before: from ?? fallback,
+    after: to ?? fallback,
+    other,
+    isOutsideKubernetes,
+    defaultOf: defaultNumber,
+  }
   const undo = change.before === change.after ? null : (record?.undo?.(change) ?? null)
   return { key, precautions: record?.rollout(change) ?? null, undo }
 }

@@ -20,6 +20,8 @@ export interface SettingChange {
   /** The values with the default filled in; empty without one. */
   readonly before: string
   readonly after: string
+  /** The servers are known to run elsewhere. */
+  readonly isOutsideKubernetes?: boolean
   /** The value of another setting after the change; null: not set, or not known. */
   readonly other: (key: string) => string | null
   /** The default of another setting, if it is a number. */

@@ -20,10 +20,13 @@ const changeMemoryLimit: Procedure = (change) =>
         'Change the heap together with the limit or before it, never after it.',
       )(change)
 
-const changeCpuLimit: Procedure = after(
-  'Kubernetes creates no pod beyond a ResourceQuota or a LimitRange.',
-  'Check that the ResourceQuota and LimitRange of the namespace allow the CPU limit.',
-)
+const changeCpuLimit: Procedure = (change) =>
+  change.isOutsideKubernetes === true
+    ? changeCpus(change)
+    : after(
+        'Kubernetes creates no pod beyond a ResourceQuota or a LimitRange.',
+        'Check that the ResourceQuota and LimitRange of the namespace allow the CPU limit.',
+      )(change)
 
 const changeCpus: Procedure = (change) =>
   Number(change.after) > Number(change.before)
@@ -35,7 +38,10 @@ const changeCpus: Procedure = (change) =>
 
 const changeVolume: Procedure = (change) => {
   const edit = RESOURCES.get(change.key)?.edit(change.after)
-  return Number(change.after) > Number(change.before)
+  const grows = Number(change.after) > Number(change.before)
+  if (grows && change.isOutsideKubernetes === true)
+    return after('A server stops when its volume is full.', `${edit}, for one server at a time.`)(change)
+  return grows
     ? after(
         'Kubernetes refuses a StatefulSet whose volumeClaimTemplates have changed.',
         `${edit}, for one server at a time. In Kubernetes, edit its PersistentVolumeClaim; the storage class must allow expansion.`,

@@ -1,6 +1,8 @@
 import type { DeployedServer } from './deployment.ts'
 
 export const CPU_LIMIT = 'CPU limit'
+export const QUOTA_PERIOD = 'CPU quota period'
+export const CPU_PINNING = 'CPU pinning'
 export const MEMORY_LIMIT = 'memory limit'
 /** Source: Documentation/scheduler/sched-bwc.rst of Linux. Docker, Kubernetes and systemd keep this default. */
 export const QUOTA_PERIOD_MS = 100

@@ -91,6 +91,8 @@ export interface MadeOf {
   readonly writer: 'container image' | 'HBase' | 'Solr' | 'Ambari' | null
   /** In the order of the lines of the text. */
   readonly lines: Secret<readonly MadeLine[]>
+  /** Standalone HBase runs the server in the JVM that has all of HBase. `whyUnchangeable` has the consequences. */
+  readonly isInHbaseJvm?: true
   /** Set if the writer is a container image. */
   readonly image?: ImageTable
   /** Position of the container or text in its file. */

@@ -23,6 +23,7 @@ import { impossible, variableEdit } from './variable-edits.ts'
 import type { Edit, EditedFiles } from './variable-edits.ts'
 import { nextVolumeEdit } from './volume-edits.ts'
 import { nextWordsEdit, type WordsChange } from './word-edits.ts'
+import { whyUnchangeable } from './unchangeable.ts'
 
 export type Change =
   /** A key of the catalogue, also one that is only a JVM property. */
@@ -42,6 +43,9 @@ export type Change =
 
 /** @returns null if the server has the change already */
 export function nextEdit(view: ServerView, change: Change, files: EditedFiles): Edit | null {
+  const fixed = change.kind === 'setting' ? change.key : change.kind === 'heap' ? 'jvm.heapMiB' : null
+  const whyFixed = fixed === null ? null : whyUnchangeable(view.files, fixed)
+  if (whyFixed !== null) return impossible(whyFixed)
   if (change.kind === 'limit') return nextLimitEdit(view.files, change, files)
   if (change.kind === 'port') return nextPortEdit(view.files, change, files)
   if (change.kind === 'words') return nextWordsEdit(view.files, change, files)
@@ -76,7 +80,7 @@ export function nextEdit(view: ServerView, change: Change, files: EditedFiles): 
   if (made.writer === 'Ambari') return impossible('Ambari keeps the settings of a running cluster, not the blueprint')
   const text = files.textOf(file) ?? ''
   const line = source === null || source.kind === 'start script' ? null : source.line
-  return made.writer === 'HBase' ? hbaseEdit(file, text, line, change) : lineEdit(view.files, text, line, change)
+  return made.writer === 'HBase' ? hbaseEdit(view.files, text, line, change) : lineEdit(view.files, text, line, change)
 }
 
 function nextDefaultEdit(view: ServerView, key: string, files: EditedFiles): Edit | null {
@@ -143,11 +147,16 @@ function lineEdit({ file, made }: DeployedServer, text: string, line: number | n
   return { kind: 'text', file, start: end, end, text: before + propertyLine(key, value) }
 }
 
-function hbaseEdit(file: string, text: string, line: number | null, { key, value }: SettingChange): Edit {
+function hbaseEdit(
+  { file, made }: DeployedServer,
+  text: string,
+  line: number | null,
+  { key, value }: SettingChange,
+): Edit {
   const escaped = value.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
   if (line === null) {
     const { offset, before } = lineAfter(text, text.lastIndexOf('</configuration'), '  ')
-    const property = `<property><name>${hbasePropertyFor(key)}</name><value>${escaped}</value></property>`
+    const property = `<property><name>${hbasePropertyFor(key, made?.isInHbaseJvm)}</name><value>${escaped}</value></property>`
     return { kind: 'text', file, start: offset, end: offset, text: before + property }
   }
   const start = text.indexOf('<value>', lineOffset(text, line)) + '<value>'.length

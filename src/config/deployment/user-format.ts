@@ -9,6 +9,7 @@ import { variableFor, whyNoVariable } from '../formats/image-table.ts'
 import type { ImageTable } from '../formats/image-table.ts'
 import type { Fix } from './fix.ts'
 import type { ServerView } from './server-view.ts'
+import { whyUnchangeable } from './unchangeable.ts'
 
 export function inUserFormat(fix: Fix, view: ServerView): Fix {
   const placed = (change: Change): Change => ({ ...change, place: placeOf(change, view) ?? change.place })
@@ -40,7 +41,9 @@ function placeOf(change: Change, view: ServerView): SettingPlace | null {
     return { kind: 'option', property, variable: variable ?? null }
   }
   if (made?.writer === 'HBase') {
-    const property = hbasePropertyFor(key)
+    const why = whyUnchangeable({ made }, key)
+    if (why !== null) return { kind: 'nowhere', why: `That has no effect here: ${why}.` }
+    const property = hbasePropertyFor(key, made.isInHbaseJvm)
     return key.startsWith('server.')
       ? { kind: 'nowhere', why: `HBase makes the server list from ${property}.` }
       : { kind: 'hbase', property }

@@ -22,7 +22,8 @@ const VARIABLE = /^[ \t]*(?:export[ \t]+)?ZOO(?:KEEPER)?_[A-Z0-9_]+[ \t]*=/m
 const DOCUMENT_NAME = /\.(md|log)$/i
 const UNIT_NAME = /\.service$/i
 const UNIT = /^[ \t]*\[Service\][ \t]*\r?$/m
-const SHELL_NAME = /(^|[\\/])(java\.env|zookeeper-env\.sh|environment|hbase-env\.sh|jvm\.config)$/i
+const SHELL_NAME =
+  /(^|[\\/])(java\.env|zookeeper-env\.sh|environment|hbase-env(?:-zookeeper|-master)?\.sh|jvm\.config)$/i
 const FLAGS = /^[ \t]*(?:export[ \t]+)?(?:(?:SERVER_)?JVMFLAGS|ZK_SERVER_HEAP)\+?=/m
 const SETTING = /^[ \t]*(?:dataDir|clientPort|tickTime)[ \t]*=/m
 

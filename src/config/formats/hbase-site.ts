@@ -27,8 +27,8 @@ const DEFAULTS: ReadonlyMap<string, string> = new Map([
 const SUBSTITUTIONS_MAX = 20
 
 /** The property of hbase-site.xml that sets a key of zoo.cfg. */
-export function hbasePropertyFor(key: string): string {
-  if (key === 'maxSessionTimeout') return SESSION_TIMEOUT
+export function hbasePropertyFor(key: string, isInMaster = false): string {
+  if (key === 'maxSessionTimeout' && !isInMaster) return SESSION_TIMEOUT
   return key.startsWith('server.') ? 'hbase.zookeeper.quorum' : `${PREFIX}${key}`
 }
 
@@ -37,10 +37,25 @@ export function hasServerSettings(properties: readonly XmlProperty[]): boolean {
   return properties.some(({ name }) => name.startsWith(PREFIX) && name !== `${PREFIX}clientPort`)
 }
 
-/** Whether the file says that the master runs ZooKeeper in its own JVM. */
+/** Whether the master runs ZooKeeper in its own JVM, as it does by default. Source: HMasterCommandLine.startMaster. */
 export function isStandalone(properties: readonly XmlProperty[]): boolean {
-  return properties.findLast(({ name }) => name === 'hbase.cluster.distributed')?.value.trim() === 'false'
+  return (
+    properties
+      .findLast(({ name }) => name === 'hbase.cluster.distributed')
+      ?.value.trim()
+      .toLowerCase() !== 'true'
+  )
 }
+
+/** The only settings that standalone HBase gives to its server. Source: HMasterCommandLine and MiniZooKeeperCluster.startup. */
+export const STANDALONE_KEYS = [
+  'dataDir',
+  'clientPort',
+  'tickTime',
+  'maxClientCnxns',
+  'minSessionTimeout',
+  'maxSessionTimeout',
+]
 
 /** The zoo.cfg lines that HBase makes. */
 export function hbaseLines(properties: readonly XmlProperty[]): readonly MadeLine[] {
@@ -52,6 +67,10 @@ export function hbaseLines(properties: readonly XmlProperty[]): readonly MadeLin
   }
   const valueOf = (name: string): string => substituted(given.get(name)?.value ?? DEFAULTS.get(name) ?? '', given)
   const names = [...new Set([...given.keys(), ...DEFAULTS.keys()])].filter((name) => name.startsWith(PREFIX))
+  if (isStandalone(properties))
+    return names
+      .filter((name) => STANDALONE_KEYS.includes(name.slice(PREFIX.length)))
+      .map((name) => line(name.slice(PREFIX.length), valueOf(name), name))
   const hosts = valueOf('hbase.zookeeper.quorum')
     .split(',')
     .map((host) => host.trim().replace(/:.*$/, ''))

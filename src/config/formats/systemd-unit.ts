@@ -18,6 +18,7 @@ export interface SystemdUnit extends Environment {
   readonly command: Variable | null
   /** The hard limit, to which the JVM raises its soft limit. */
   readonly openFiles: number | null
+  /** The lower one of `MemoryMax` and `MemoryHigh`. */
   readonly memoryBytes: number | null
   readonly limits: WrittenLimits
   readonly cores: number | null
@@ -98,7 +99,12 @@ export function readUnit(
     .variables.filter((each, _, all) => all.findLast(({ name }) => name === each.name) === each)
     .flatMap(({ name, value }) => (unset.includes(`${name}=${value}`) ? name : []))
   const kept = given.filter(({ name }) => name === null || ![...unset, ...unsetNames].includes(name))
-  const memory = validOf('MemoryMax', memoryIn) ?? validOf('MemoryLimit', memoryIn)
+  // Above MemoryHigh, the kernel throttles the service and takes its pages away, so a heap must fit into both.
+  const bytesOf = (directive: Directive | undefined): number => memoryIn(directive?.value ?? '') ?? Infinity
+  const hard = validOf('MemoryMax', memoryIn) ?? validOf('MemoryLimit', memoryIn)
+  const high = validOf('MemoryHigh', memoryIn)
+  const [memory, higherMemory] = bytesOf(high) < bytesOf(hard) ? [high, hard] : [hard, high]
+  const memoryLimitIn = (directive: Directive | undefined) => limitIn(directive, (value) => finite(memoryIn(value)))
   const quota = validOf('CPUQuota', coresIn)
   const openFiles = validOf('LimitNOFILE', hardLimitIn)
   const start = listOf('ExecStart').at(-1)
@@ -114,7 +120,10 @@ export function readUnit(
     openFiles: finite(hardLimitIn(openFiles?.value ?? '')),
     memoryBytes: finite(memoryIn(memory?.value ?? '')),
     limits: {
-      memory: limitIn(memory, (value) => finite(memoryIn(value))),
+      memory: [
+        ...memoryLimitIn(memory),
+        ...memoryLimitIn(higherMemory).map((limit) => ({ ...limit, role: 'at least' as const })),
+      ],
       openFiles: limitIn(openFiles, (value) => Number(value) || null),
       cores: limitIn(quota, coresIn).map((limit) => ({ ...limit, quota: { perCore: 100, suffix: '%' } })),
     },

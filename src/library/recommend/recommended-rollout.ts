@@ -16,6 +16,7 @@ import type { ListedChange } from '../../tools/recommend/facts/proposed-fix.ts'
 import type { Recommendation } from '../../tools/recommend/decision/recommendation.ts'
 import type { Repair } from './changed-deployment.ts'
 import { inPods, managedRollout } from './managed-rollout.ts'
+import { parseRelease, type Release } from '../../config/catalogue/release.ts'
 
 /** Only the user knows the hosts, the keys and the logins that these need. */
 const UNPLANNED: Readonly<Record<string, string>> = {
@@ -37,11 +38,12 @@ export function recommendedRollout(
   const listed = listedChanges(recommendation)
   if (listed.length === 0) return null
   const first = [repair && repairText(repair), beforeRestart(recommendation)].filter((step) => step !== null)
+  const release = statedRelease(recommendation)
   if (changed !== null)
-    return changedRollout({ ...changed, before: { ...changed.before, ...repair?.deployment } }, listed, first)
+    return changedRollout({ ...changed, before: { ...changed.before, ...repair?.deployment } }, listed, first, release)
   if (server === null || recommendation.running === null) return null
   const before = { name: server.file, servers: [server] }
-  const plan = planChange(before, before, { unwritten: listed.filter(isPlanned) })
+  const plan = planChange(before, before, { unwritten: listed.filter(isPlanned), ...releasesOf(release) })
   const keys = listed.map(({ key }) => key)
   return { ...writtenPlan(plan, { before, after: before }, first, keys), unplanned: unplannedOf(listed) }
 }
@@ -50,6 +52,7 @@ export function changedRollout(
   changed: RecommendedDeployment,
   listed: readonly ListedChange[],
   first: readonly string[] = [],
+  release: Release | null = null,
 ): WrittenPlan {
   const { byHand, files } = changed
   const { name, texts, managed } = changed.before
@@ -60,6 +63,7 @@ export function changedRollout(
   const manual = listed.filter(({ key }) => byHand.some((each) => each.key === key))
   const plan = planChange(inPods(before, changed.before), inPods(after, changed.before), {
     unwritten: manual.filter(isPlanned),
+    ...releasesOf(release),
   })
   const manualKeys = manual.map(({ key }) => key)
   if (managed !== undefined)
@@ -78,6 +82,16 @@ export function changedRollout(
     ...writtenPlan(plan, { before, after }, [...first, ...edits, ...(hasOnlyFields ? [NEW_FIELDS] : [])], manualKeys),
     unplanned: unplannedOf(manual),
   }
+}
+
+/** Only a release that the user or the servers have told has a notice. An image tells its release to the plan itself. */
+function statedRelease({ releases }: Recommendation): Release | null {
+  const [notice, other] = releases
+  return notice === undefined || other !== undefined ? null : parseRelease(notice.version)
+}
+
+function releasesOf(release: Release | null): { readonly releases?: readonly [Release, Release] } {
+  return release === null ? {} : { releases: [release, release] }
 }
 
 function repairText({ changes, stopsServers }: Repair): string {

@@ -53,7 +53,10 @@ export function lintDocument(findings: readonly LintFinding[], looked: LintedFil
 }
 
 /** Whether anything is broken. @param findings the worst first */
-function verdictText(findings: readonly LintFinding[], { unchecked = [], hasIgnoredError }: LintedFiles): string {
+function verdictText(
+  findings: readonly LintFinding[],
+  { unchecked = [], hasIgnoredError, failing = [] }: LintedFiles,
+): string {
   const [harm = 'other'] = findings.map(harmOf)
   if (findings.some(({ severity }) => severity === 'error')) return `Broken: ${HARM_TEXTS[harm]}.`
   const known = unchecked.length === 0 ? '' : ' in the values that it could determine'
@@ -66,7 +69,12 @@ function verdictText(findings: readonly LintFinding[], { unchecked = [], hasIgno
     return `Lint found no error${scope}, but ${count} ${warnings.length === 1 ? 'needs' : 'need'} attention.`
   }
   const hardening = ` The hardening advice applies to nearly every file; --ignore ${ALL_HARDENING} turns it off.`
-  return `Lint found nothing broken${scope}.${findings.some(isHardening) ? hardening : ''}`
+  const failed = findings.filter(({ severity }) => failing.includes(severity)).length
+  const verdict =
+    failed === 0
+      ? `Lint found nothing broken${scope}.`
+      : `Lint found no error${scope}, but the check fails because of ${counted(failed, 'minor finding')}.`
+  return `${verdict}${findings.some(isHardening) ? hardening : ''}`
 }
 
 /** Empty for the exit code 0. */

@@ -137,6 +137,7 @@ const MADE: Readers<MadeOf> = {
   place: LABEL,
   name: LABEL,
   writer: untestable('writer of zoo.cfg', 'that program does not run here'),
+  isInHbaseJvm: untestable('standalone HBase', 'that program does not run here'),
   image: untestable('kind of image', NO_CONTAINERS, ({ name }) => name),
 }
 

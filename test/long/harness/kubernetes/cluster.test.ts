@@ -204,7 +204,9 @@ test('offers no setting that the operator forces, and promises no order', async 
   await run(`recommend --quick --from k8s://shop --tree 1000x1KiB --output ${folder}/advice`)
   const page = read('advice/RECOMMENDATION.md')
   expect(page).toContain('the operator of the ZookeeperCluster main sets skipACL itself')
-  expect(page + read('advice/plan/CHECKLIST.md')).not.toMatch(/--accept reconfig|leader last|only for elections/)
+  expect(page + read('advice/plan/CHECKLIST.md')).not.toMatch(
+    /--accept reconfig|leader last|for elections and catch-ups/,
+  )
 })
 
 test('raises the memory limit where the operator derives the heap from it', async () => {
