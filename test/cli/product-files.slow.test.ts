@@ -20,6 +20,7 @@ const LARGE_TREE = ['--tree', '1000000x1KiB']
 const folderOf = (texts: Texts): string => dirname(written({ '.keep': '', ...texts }))
 const siteOf = (properties: Readonly<Record<string, string>> = {}): string =>
   `<configuration>\n${Object.entries({
+    'hbase.cluster.distributed': 'true',
     'hbase.zookeeper.quorum': 'master.example',
     'hbase.zookeeper.property.dataDir': '/srv/zktune-absent',
     ...properties,
@@ -241,4 +242,51 @@ test('a long initLimit gives HBase no longer session timeout, which its region s
   const { stdout } = await zktune('lint', folderOf({ 'hbase-site.xml': site }), '--json')
   expect(stdout).toContain('"findings"')
   expect(stdout).not.toContain('max-session-below-failover-time')
+})
+
+describe('standalone HBase', () => {
+  const site = siteOf({ 'hbase.zookeeper.property.autopurge.purgeInterval': '1' }).replace(/.*distributed.*\n/, '')
+  const folder = (): string => folderOf({ 'hbase-site.xml': site, 'hbase-env.sh': 'export HBASE_HEAPSIZE=1G\n' })
+
+  test('is the default, and has no purge whatever its file says', async () => {
+    expect(await said('lint', folder())).toContain('standalone HBase starts no purge')
+  })
+
+  test('keeps its heap and its settings', async () => {
+    const { read } = await advice(folder(), ...LARGE_TREE, '--average-writes', '500')
+    expect([read('hbase-env.sh'), read('hbase-site.xml')]).toEqual(['export HBASE_HEAPSIZE=1G\n', site])
+  })
+})
+
+test('hbase-env-zookeeper.sh overrides hbase-env.sh, and gets the larger heap', async () => {
+  const folder = folderOf({
+    'hbase-site.xml': siteOf(),
+    'hbase-env.sh': 'export HBASE_ZOOKEEPER_OPTS=-Xmx8g\n',
+    'hbase-env-zookeeper.sh': 'export HBASE_ZOOKEEPER_OPTS=-Xmx1g\n',
+  })
+  expect(heapMiBOf(folder)).toBe(1_024)
+  expect((await advice(folder, ...LARGE_TREE)).read('hbase-env-zookeeper.sh')).toMatch(/=-Xmx\d{4}m\n$/)
+})
+
+test.each([
+  ['MemoryHigh=1536M\nMemoryMax=2G', 2],
+  ['MemoryMax=1536M\nMemoryHigh=2G', 2],
+  ['MemoryHigh=1536M', 1],
+  ['MemoryHigh=1536M\nMemoryMax=30G', 1],
+])('a larger heap fits every memory limit of a unit with %j', async (limits, raisedCount) => {
+  const unit = `[Service]\nEnvironment="SERVER_JVMFLAGS=-Xmx1g"\nExecStart=/opt/zk/bin/zkServer.sh start-foreground zoo.cfg\n${limits}\n`
+  const folder = folderOf({ 'zoo.cfg': ZOO_CFG, 'zookeeper.service': unit })
+  const text = (await advice(join(folder, 'zookeeper.service'), ...LARGE_TREE)).read('zookeeper.service')
+  const heapMiB = Number(/-Xmx(\d+)m/.exec(text)?.[1])
+  const limitsMiB = [...text.matchAll(/^Memory\w+=(\d+)M$/gm)].map(([, mebibytes]) => Number(mebibytes))
+  expect(limitsMiB.map((limitMiB) => limitMiB > heapMiB)).toEqual(Array(raisedCount).fill(true))
+})
+
+test('the checklist of recommend has the known bugs of the stated release, and no Kubernetes for plain files', async () => {
+  const members = [1, 2, 3].map((id) => `server.${id}=zk${id}.example:2888:3888\n`).join('')
+  const cfg = `tickTime=2000\ninitLimit=10\nsyncLimit=5\nclientPort=2181\ndataDir=/srv/zktune-absent\n${members}`
+  const flags = ['--average-writes', '500', '--volume', '2GiB', '--zookeeper-version', '3.8.0']
+  const checklist = (await advice(folderOf({ 'zoo.cfg': cfg }), ...LARGE_TREE, ...flags)).read('plan/CHECKLIST.md')
+  expect(checklist).toContain('ZOOKEEPER-4394')
+  expect(checklist).not.toMatch(/Kubernetes|If the servers run ZooKeeper 3\.4/)
 })

@@ -168,7 +168,8 @@ test.each([
 test('changes the properties of HBase, and the literal lines of a template', () => {
   const property = (key: string, value: string): string =>
     `  <property><name>hbase.zookeeper.property.${key}</name><value>${value}</value></property>`
-  const site = (...lines: string[]): string => text('<configuration>', ...lines, '</configuration>')
+  const distributed = '  <property><name>hbase.cluster.distributed</name><value>true</value></property>'
+  const site = (...lines: string[]): string => text('<configuration>', distributed, ...lines, '</configuration>')
   const changes = [set('tickTime', '2'), set('snapCount', '7')]
   expect(changed({ 'h.xml': site(property('tickTime', '1')) }, ...changes)).toEqual({
     'h.xml': site(property('tickTime', '2'), property('snapCount', '7')),

@@ -386,7 +386,9 @@ test('a file with only hardening advice is not broken, and passes with --ignore 
   const file = put('zoo.cfg', text)
   const { code, stdout } = await zktune('lint', file)
   expect(code).toBe(1)
-  expect(firstSentence(stdout)).toMatch(/^Lint found nothing broken\. .* --ignore hardening /)
+  expect(firstSentence(stdout)).toMatch(
+    /^Lint found no error, but the check fails because of 1 minor finding\. .* --ignore hardening /,
+  )
   expect(stdout).toMatch(/\nExit code 1 because of the hardening advice admin-open-everywhere\.\n$/)
   expect((await zktune('lint', file, '--ignore', 'hardening')).code).toBe(0)
   expect((await zktune('lint', put('own.cfg', `# zktune: ignore hardening\n${text}`))).code).toBe(0)

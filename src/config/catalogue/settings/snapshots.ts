@@ -7,6 +7,9 @@ import { DATABASE, inStaticField, readAtStart, translated, wholeFrom } from '../
 import { becomes, leaves, limitLowered, limitRaised, lowered, pastDefault, raised } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
+/** A factor of 0 turns the check off. Source: ZKDatabase.getProposalsFromTxnLog. */
+const sentShareOf = (factor: string): number => (Number(factor) === 0 ? Infinity : Number(factor))
+
 export const SNAPSHOT_SETTINGS = knobRecords([
   {
     key: 'snapCount',
@@ -135,7 +138,7 @@ export const SNAPSHOT_SETTINGS = knobRecords([
         'How much of the log on disk a leader sends to a server that is behind, as a share of the newest snapshot. Apache does not count the log file that has the position of that server. If the later files are larger, it sends a snapshot. A negative value disables sending from the log on disk.',
       property: 'zookeeper.snapshotSizeFactor',
       trade: 'A higher value needs less network bandwidth for large data trees, but more disk reads on the leader.',
-      risk: 'The leader copies all these writes into its heap. No positive value limits the first file; txnLogSizeLimitInKb does.',
+      risk: 'The leader copies all these writes into its heap. No positive value limits the first file; txnLogSizeLimitInKb does. With 0, the leader sends any amount of the log.',
       note: 'Apache uses 0.33 for values above 1 and for invalid values, and logs a warning. Missing in older guides.',
       source: 'server/ZKDatabase.java#SNAPSHOT_SIZE_FACTOR',
     },
@@ -149,14 +152,14 @@ export const SNAPSHOT_SETTINGS = knobRecords([
     costs: [
       {
         kind: 'memory',
-        of: 'a higher value',
-        when: raised,
+        of: 'a higher value, or 0',
+        when: ({ before, after }) => sentShareOf(after) > sentShareOf(before),
         text: 'The leader copies more of the log into its heap when a follower returns.',
       },
       {
         kind: 'recovery',
         of: 'a lower value',
-        when: lowered,
+        when: ({ before, after }) => sentShareOf(after) < sentShareOf(before),
         text: 'A follower that returns gets a whole snapshot more often, which must fit into initLimit.',
       },
     ],

@@ -191,7 +191,12 @@ export function accountOf(
   { accepted = [], gaps = [] }: Pick<RehearsalOptions, 'accepted' | 'gaps'>,
 ): Account {
   const compared = differencesOf(change, run?.shown)
-  const ofFailures = failureGaps(change, run?.failures ?? [])
+  const needed = neededFailures(
+    change,
+    compared.map(({ difference }) => difference),
+  )
+  const open = needed.filter(({ name }) => !accepted.includes(name))
+  const ofFailures = failureGaps(change, open, run?.failures ?? null)
   const differences = compared.map(({ difference }) => withGap(confirmed(difference, run?.passed ?? null), ofFailures))
   const undoLimits = compared.flatMap(({ difference: { name }, undo }) =>
     undo === null ? [] : `The old value of ${name} reverts the change only until ${undo.until}. ${undo.afterwards}`,
@@ -219,7 +224,7 @@ export function accountOf(
     BACKUP,
     RESTORE,
     PURGED_ROLLBACK,
-    ...neededFailures(change, differences).map(({ name }) => name),
+    ...needed.map(({ name }) => name),
   ]
   return {
     differences,

@@ -91,7 +91,7 @@ describe('not tested are', () => {
   test.each([
     ['closeSessionTxn.enabled', `${THREE}closeSessionTxn.enabled=false`],
     ['connectToLearnerMasterLimit', `${THREE}connectToLearnerMasterLimit=1`],
-    ['globalOutstandingLimit', `${THREE}globalOutstandingLimit=5000`],
+    ['request_throttle_max_requests', `${THREE}request_throttle_max_requests=5000`],
     ['snapCount', `${THREE}snapCount=50000000`],
     ['snapSizeLimitInKb', `${THREE}snapSizeLimitInKb=-1`],
     ['forceSync', `${THREE}forceSync=no`],

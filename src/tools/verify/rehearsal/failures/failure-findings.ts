@@ -4,21 +4,35 @@ import type { NotRehearsed } from '../rehearsal.ts'
 import { limitOf, logFileLimitBytes } from './failure-load.ts'
 import type { FailureResult } from './failure-result.ts'
 import { loadOf } from './rehearse-failures.ts'
+import { obstacleOf, type NeededFailure } from './needed-failures.ts'
+import { lastServers } from '../script.ts'
 
 const LOG_LIMITS = ['snapCount', 'snapSizeLimitInKb', 'txnLogSizeLimitInKb']
 const LARGE_WRITES =
   'With large writes, a follower that returns can fill the heap of the leader. txnLogSizeLimitInKb prevents that.'
 
-/** The settings about whose failures the results say too little. */
-export function failureGaps(change: PlannedChange, results: readonly FailureResult[]): readonly NotRehearsed[] {
+/**
+ * The settings about whose failures a rehearsal says too little.
+ *
+ * @param results null: no failure has run yet, so only the known obstacles count
+ */
+export function failureGaps(
+  change: PlannedChange,
+  needed: readonly NeededFailure[],
+  results: readonly FailureResult[] | null,
+): readonly NotRehearsed[] {
   // The first certain harm ends the failures.
-  if (results.some(({ verdict }) => verdict === 'worse')) return []
-  return results.flatMap(({ name, settings, verdict, what }): readonly NotRehearsed[] => {
-    if (verdict === 'not-run')
-      return settings.map((key) => ({ name: key, reason: `not rehearsed in the failure ${name}: ${what}` }))
+  if (results?.some(({ verdict }) => verdict === 'worse') === true) return []
+  return needed.flatMap(({ name, differences }): readonly NotRehearsed[] => {
+    const keys = differences.map((difference) => difference.name)
+    const why =
+      results === null
+        ? obstacleOf(name, lastServers(change.script), loadOf(change))
+        : (results.find((result) => result.name === name && result.verdict === 'not-run')?.what ?? null)
+    if (why !== null) return keys.map((key) => ({ name: key, reason: `not rehearsed in the failure ${name}: ${why}` }))
     if (name !== 'long-absence' || !hasUnknownCatchUp(change)) return []
     const reason = 'its harm depends on the size of your writes, which is unknown; add --tree or --from'
-    return settings.filter((key) => LOG_LIMITS.includes(key)).map((key) => ({ name: key, reason, risk: LARGE_WRITES }))
+    return keys.filter((key) => LOG_LIMITS.includes(key)).map((key) => ({ name: key, reason, risk: LARGE_WRITES }))
   })
 }
 
