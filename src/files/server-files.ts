@@ -352,6 +352,10 @@ function solrServer(file: string, text: string): DeployedServer {
   }
 }
 
+const SEPARATE_SERVERS =
+  'these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.'
+const SERVER_IN_HBASE = `without hbase.cluster.distributed=true, HBase runs one ZooKeeper server inside its own JVM. That server has no purge, and reads only ${STANDALONE_KEYS.join(', ')}. zktune does not size that JVM.`
+
 /** @throws ZktuneError BadConfigValue for XML without settings of ZooKeeper servers */
 function hbaseServer(file: string, text: string, files: UserFiles): DeployedServer {
   const properties = readHadoopXml(text)
@@ -370,9 +374,7 @@ function hbaseServer(file: string, text: string, files: UserFiles): DeployedServ
     const isUnused = environment?.startsServers === false
     const note = isUnused
       ? `${file}: ${HBASE_JVM_FILE} sets HBASE_MANAGES_ZK=false, so no ZooKeeper server uses these settings. Specify the zoo.cfg of your servers.`
-      : inMaster !== null
-        ? `${file}: without hbase.cluster.distributed=true, HBase runs one ZooKeeper server inside its own JVM. That server has no purge, and reads only ${STANDALONE_KEYS.join(', ')}. zktune does not size that JVM.`
-        : `${file}: these are the settings of ZooKeeper servers that HBase starts (HBASE_MANAGES_ZK=true). For other servers, name their zoo.cfg.`
+      : `${file}: ${inMaster === null ? SEPARATE_SERVERS : SERVER_IN_HBASE}`
     return {
       file,
       text: new Secret(`${lines.map((line) => line.text).join('\n')}\n`),

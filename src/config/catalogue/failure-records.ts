@@ -5,8 +5,8 @@ import type { FailureName } from './failures.ts'
 export interface FailureRecord {
   /** Empty: no use of the value depends on a failure. */
   readonly failures: readonly FailureName[]
-  /** Only this direction can do harm. Absent: both can. */
-  readonly harmful?: 'lower' | 'higher'
+  /** A higher value, or no limit, does no harm in them. Absent: each change can. */
+  readonly harmsOnlyIfLowered?: true
   /** The classes of Apache ZooKeeper that use the value. Empty for a part of the JVM or of the container. */
   readonly usedBy: readonly string[]
 }
@@ -20,7 +20,7 @@ const COMMITS = { failures: ['busy-leader', 'write-burst', 'large-listings'], us
 const NIO = { failures: ['reconnect-storm', ...AWKWARD_CLIENTS], usedBy: ['NIOServerCnxnFactory'] } as const
 const CONNECTION_LIMIT = {
   failures: ['reconnect-storm'],
-  harmful: 'lower',
+  harmsOnlyIfLowered: true,
   usedBy: ['ServerCnxnFactory', 'NIOServerCnxnFactory', 'NettyServerCnxnFactory'],
 } as const
 const LOCAL_SESSIONS = {
@@ -53,11 +53,11 @@ const RECORDS = {
   maxWriteQueuePollTime: FLUSHES,
   maxBatchSize: FLUSHES,
 
-  tickTime: { failures: ['empty-server', 'write-burst'], harmful: 'lower', usedBy: ['Leader', 'Learner'] },
-  initLimit: { failures: ['empty-server'], harmful: 'lower', usedBy: ['Leader', 'Learner', 'LearnerHandler'] },
+  tickTime: { failures: ['empty-server', 'write-burst'], harmsOnlyIfLowered: true, usedBy: ['Leader', 'Learner'] },
+  initLimit: { failures: ['empty-server'], harmsOnlyIfLowered: true, usedBy: ['Leader', 'Learner', 'LearnerHandler'] },
   syncLimit: {
     failures: ['leader-hang', 'write-burst'],
-    harmful: 'lower',
+    harmsOnlyIfLowered: true,
     usedBy: ['Leader', 'Learner', 'LearnerHandler'],
   },
   'leader.closeSocketAsync': { failures: ['leader-hang'], usedBy: ['LearnerHandler'] },
@@ -90,7 +90,7 @@ const RECORDS = {
   // A client sets all its watches again in requests of up to 128 KiB.
   'jute.maxbuffer': {
     failures: ['reconnect-storm', 'empty-server'],
-    harmful: 'lower',
+    harmsOnlyIfLowered: true,
     usedBy: ['BinaryInputArchive', 'NIOServerCnxn', 'NettyServerCnxn'],
   },
   skipACL: { failures: [], usedBy: ['ZooKeeperServer', 'PrepRequestProcessor'] },
@@ -98,9 +98,9 @@ const RECORDS = {
   'metricsProvider.className': { failures: ['write-burst'], usedBy: ['MetricsProviderBootstrap', 'ServerMetrics'] },
   'metricsProvider.maxQueueSize': { failures: ['write-burst'], usedBy: ['PrometheusMetricsProvider'] },
 
-  'jvm.heapMiB': { failures: HEAVY_WORK, harmful: 'lower', usedBy: [] },
+  'jvm.heapMiB': { failures: HEAVY_WORK, harmsOnlyIfLowered: true, usedBy: [] },
   'jvm.collector': { failures: HEAVY_WORK, usedBy: [] },
-  'container.cores': { failures: HEAVY_WORK, harmful: 'lower', usedBy: [] },
+  'container.cores': { failures: HEAVY_WORK, harmsOnlyIfLowered: true, usedBy: [] },
 } as const satisfies {
   readonly [Key in SettingKey | `${'jvm' | 'container'}.${string}`]?: FailureRecord
 }

@@ -43,9 +43,10 @@ export type Change =
 
 /** @returns null if the server has the change already */
 export function nextEdit(view: ServerView, change: Change, files: EditedFiles): Edit | null {
-  const fixed = change.kind === 'setting' ? change.key : change.kind === 'heap' ? 'jvm.heapMiB' : null
-  const whyFixed = fixed === null ? null : whyUnchangeable(view.files, fixed)
-  if (whyFixed !== null) return impossible(whyFixed)
+  if (change.kind === 'setting' || change.kind === 'heap') {
+    const whyFixed = whyUnchangeable(view.files, change.kind === 'heap' ? 'jvm.heapMiB' : change.key)
+    if (whyFixed !== null) return impossible(whyFixed)
+  }
   if (change.kind === 'limit') return nextLimitEdit(view.files, change, files)
   if (change.kind === 'port') return nextPortEdit(view.files, change, files)
   if (change.kind === 'words') return nextWordsEdit(view.files, change, files)

@@ -247,7 +247,8 @@ function confirmed({ testedBy, ...rest }: Difference, passed: ReadonlySet<CheckN
 function withGap(difference: Difference, gaps: readonly NotRehearsed[]): Difference {
   const gap = gaps.find(({ name }) => name === difference.name)
   if (gap === undefined || difference.untested !== null) return difference
-  const { testedBy: _, ...rest } = difference
+  const { testedBy, ...rest } = difference
+  void testedBy
   return { ...rest, untested: gap.reason, ...(gap.risk === undefined ? {} : { risk: gap.risk }) }
 }
 

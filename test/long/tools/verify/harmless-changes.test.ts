@@ -10,7 +10,7 @@ test.each<[string, string | Files, string | Files]>([
   [
     'purging and fewer snapshots',
     SINGLE,
-    `${SINGLE}snapCount=150000\nautopurge.purgeInterval=24\nautopurge.snapRetainCount=5\n`,
+    `${SINGLE}snapCount=150000\ntxnLogSizeLimitInKb=131072\nautopurge.purgeInterval=24\nautopurge.snapRetainCount=5\n`,
   ],
   [
     'more four-letter words',

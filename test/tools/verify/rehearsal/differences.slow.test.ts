@@ -21,7 +21,7 @@ describe('a change is tested as a whole', () => {
     ['maxClientCnxns=60'],
     ['autopurge.purgeInterval=24\nautopurge.snapRetainCount=5'],
     ['4lw.commands.whitelist=srvr,mntr'],
-    ['snapCount=200000\ncommitProcessor.maxCommitBatchSize=8'],
+    ['snapCount=200000\ntxnLogSizeLimitInKb=131072\ncommitProcessor.maxCommitBatchSize=8'],
     ['extendedTypesEnabled=true'],
   ])('when it adds %j', (lines) => {
     const account = accounted(zooCfg(THREE), zooCfg(`${THREE}${lines}\n`))

@@ -49,7 +49,8 @@ export async function reconnectStorm(ensemble: FailingEnsemble): Promise<ClientF
 /** A client of a follower writes. A client of the leader then syncs, and must read that write. */
 export async function busyLeader(ensemble: FailingEnsemble): Promise<ClientFindings> {
   const { leader, follower } = await ensemble.roles()
-  const [writer, reader] = [ensemble.clientOf(follower), ensemble.clientOf(leader)]
+  const writer = ensemble.clientOf(follower)
+  const reader = ensemble.clientOf(leader)
   const [probed, busy] = await Promise.all([
     writer.create(`${FAILURE_ROOT}/probed`),
     writer.create(`${FAILURE_ROOT}/busy`),

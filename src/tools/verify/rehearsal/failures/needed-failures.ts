@@ -1,7 +1,6 @@
 /** The failures that concern the differences of a change. */
 import { freeBytesAt } from '../../../../base/io/machine-room.ts'
 import { grouped, sizeText } from '../../../../base/text/numbers.ts'
-import { findKnob } from '../../../../config/catalogue/catalogue.ts'
 import { limitOf } from '../../../../config/catalogue/change-rule.ts'
 import { FAILURE_RECORDS, type FailureRecord } from '../../../../config/catalogue/failure-records.ts'
 import { FAILURE_NAMES, FAILURES, type FailureName } from '../../../../config/catalogue/failures.ts'
@@ -54,10 +53,8 @@ function failuresOf(difference: Difference): readonly FailureName[] {
   return record !== undefined && difference.isApplied && mayHarm(difference, record) ? record.failures : []
 }
 
-function mayHarm({ name, before, after, default: fallback }: Difference, { harmful }: FailureRecord): boolean {
+function mayHarm({ before, after, default: fallback }: Difference, { harmsOnlyIfLowered }: FailureRecord): boolean {
   const [was = '', is = ''] = [before, after].map((value) => value ?? fallback)
-  if (was === is) return false
-  const isLimit = findKnob(name)?.directions?.isLimit === true
-  const [from = NaN, to = NaN] = [was, is].map((text) => (isLimit ? limitOf(text) : Number(text || NaN)))
-  return harmful === undefined || !(harmful === 'lower' ? to > from : to < from)
+  const isRaised = was !== '' && is !== '' && limitOf(is) >= limitOf(was)
+  return was !== is && !(harmsOnlyIfLowered === true && isRaised)
 }
