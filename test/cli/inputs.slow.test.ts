@@ -170,6 +170,7 @@ test('hbase-site.xml has the settings of the servers that HBase starts', async (
     '<?xml version="1.0" encoding="UTF-16"?>',
     '<!-- <property><name>hbase.zookeeper.property.tickTime</name><value>1</value></property> -->',
     '<configuration>',
+    property('hbase.cluster.distributed', 'true'),
     property('hbase.zookeeper.quorum', 'a.example, b.example:2181'),
     property(' hbase.zookeeper.property.tickTime ', '<![CDATA[6000]]>'),
     property('hbase.zookeeper.property.dataDir', '${base}/a&amp;b'),

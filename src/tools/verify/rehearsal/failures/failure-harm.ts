@@ -29,7 +29,8 @@ export function harmOf(name: FailureName, before: FailureOutcome | null, after: 
     return { kind: 'sessions', what: `${counted(after.expiredSessions, 'session')} expired` }
   if (after.lostWatches > (before?.lostWatches ?? 0))
     return { kind: 'sessions', what: `${counted(after.lostWatches, 'client')} missed a notification` }
-  const [was, is] = [staleShareOf(before), staleShareOf(after)]
+  const was = staleShareOf(before)
+  const is = staleShareOf(after)
   if ((after.syncedReads?.stale ?? 0) >= STALE.harmlessReads && is > Math.max(STALE.harmlessShare, STALE.times * was)) {
     const what = `${percent(is, 2)} of the reads after sync missed an acknowledged write`
     return { kind: 'stale-reads', what: before === null ? what : `${what}, instead of ${percent(was, 2)}` }
