@@ -19,7 +19,9 @@ export function cycleParagraph(result: BenchResult): Document {
     return paragraph(`The p99 over a whole snapshot cycle is unknown: ${problem}.`)
   const between = cycle.betweenP99Us === null ? '' : `, and ${latencyText(cycle.betweenP99Us)} between snapshots`
   const tail = `The p99 is ${cycle.isEstimate ? 'an estimated ' : ''}${latencyText(value)} over a whole snapshot cycle${between}.`
-  return paragraph([tail, cycleText(cycle), sharedMachineText(plan, [cycle])].join(' ').trim())
+  return paragraph(
+    [tail, cycleText(cycle), spikeText(cycle), sharedMachineText(plan, [cycle])].filter(Boolean).join(' '),
+  )
 }
 
 /** With the full stop before it. Empty unless snapshots at least double the p99. */
@@ -32,6 +34,12 @@ export function cycleSentence(result: BenchResult): string {
 function cycleText({ intervalMs, snapshotMs, share, isOfProduction }: SnapshotCycle): string {
   const takes = isOfProduction === true ? 'In production, one takes up to' : 'One takes'
   return `Each server writes a snapshot every ${durationText(intervalMs, 2)}. ${takes} ${durationText(snapshotMs, 2)}, so some server is writing one for ${percent(share, 2)} of the time.`
+}
+
+function spikeText({ spikes }: SnapshotCycle): string {
+  return spikes === undefined
+    ? ''
+    : `A spike comes every ${durationText(spikes.everyMs, 2)}, and its slowest request takes ${latencyText(spikes.slowestUs)}.`
 }
 
 /** Empty if the test servers had a tree, and for servers that were already running. */

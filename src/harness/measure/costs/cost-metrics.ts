@@ -194,6 +194,11 @@ export interface SnapshotCycle {
   readonly share: number
   /** Null with too few requests between snapshots. */
   readonly betweenP99Us: number | null
+  /**
+   * Each snapshot of a server causes one spike. `slowestUs` is the slowest request of a usual one, and `everyMs` the mean time from one
+   * to the next. Absent in the results of earlier releases.
+   */
+  readonly spikes?: { readonly slowestUs: number; readonly everyMs: number }
   /** True: latencies during and between forced snapshots are weighted. False: the run had whole cycles. */
   readonly isEstimate: boolean
   /** The estimated p99 if the same snapshots came at other intervals, the shortest first. Absent without requests between snapshots. */

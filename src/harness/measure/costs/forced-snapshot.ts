@@ -6,6 +6,7 @@ import type { RecordedPhase } from '../../load/generator-message.ts'
 import { machineMs } from '../../load/machine-clock.ts'
 import type { GeneratorPool, PoolPhase } from '../generators/generator-pool.ts'
 import { latencyWhere, type Recording } from './cycle-latency.ts'
+import type { RecordedSnapshot } from './cycle-of.ts'
 
 export interface ForcedSnapshot {
   /** Null: the server has no snapshot file afterwards. */
@@ -18,7 +19,44 @@ export interface ForcedSnapshot {
 /** The load runs in steps until the snapshot is complete. A step of this length has intervals of 50 ms. */
 const STEP_MS = 1_500
 /** The load is flowing by then. */
-const LEAD_MS = 300
+export const LEAD_MS = 300
+
+interface SnapshotLoad {
+  /** Sends the load for so long. Null: the servers are idle. */
+  readonly run: ((durationMs: number) => Promise<void>) | null
+  /** The length of the first step, and of each further one. */
+  readonly firstMs: number
+  readonly laterMs: number
+  /** The load goes on for this time after the snapshot. */
+  readonly tailMs: number
+  /** The file goes to the disk at once, and not when the system chooses. */
+  readonly flushes: boolean
+}
+
+/** Has a server write a snapshot, and keeps up the load until it is complete. */
+export async function snapshotUnderLoad(
+  control: ServerControl,
+  server: number,
+  { run, firstMs, laterMs, tailMs, flushes }: SnapshotLoad,
+  signal: AbortSignal,
+): Promise<RecordedSnapshot> {
+  let loadEndMs = Infinity
+  const write = async (): Promise<RecordedSnapshot> => {
+    await sleep(LEAD_MS)
+    const durationMs = await untilAborted(control.probe(server, 'snapshot'), signal)
+    if (durationMs === null) throw signal.reason
+    const writtenMs = machineMs()
+    if (flushes) await control.flushSnapshots(server)
+    return { server, startMs: writtenMs - durationMs, durationMs, flushMs: machineMs() - writtenMs }
+  }
+  const keepLoading = async (): Promise<void> => {
+    if (run === null) return
+    await run(firstMs)
+    while (machineMs() < loadEndMs && !signal.aborted) await run(Math.min(laterMs, loadEndMs - machineMs()))
+  }
+  const [snapshot] = await Promise.all([write().finally(() => (loadEndMs = machineMs() + tailMs)), keepLoading()])
+  return snapshot
+}
 
 /** @param under null: the servers are idle, so the snapshot is faster and has no latency */
 export async function forceSnapshot(
@@ -28,22 +66,13 @@ export async function forceSnapshot(
   signal: AbortSignal,
 ): Promise<ForcedSnapshot> {
   const recorded: RecordedPhase[] = []
-  let isWritten = false
-  const load = async (): Promise<void> => {
-    if (under === null) return
-    while (!isWritten && !signal.aborted)
-      recorded.push(...(await under.pool.run({ ...under.phase, durationMs: STEP_MS })))
-  }
-  const write = async (): Promise<{ durationMs: number; endMs: number }> => {
-    await sleep(LEAD_MS)
-    const durationMs = await untilAborted(control.probe(server, 'snapshot'), signal).finally(() => (isWritten = true))
-    if (durationMs === null) throw signal.reason
-    return { durationMs, endMs: machineMs() }
-  }
-  const [{ durationMs, endMs }] = await Promise.all([write(), load()])
+  const run: SnapshotLoad['run'] =
+    under && (async (durationMs) => void recorded.push(...(await under.pool.run({ ...under.phase, durationMs }))))
+  const load = { run, firstMs: STEP_MS, laterMs: STEP_MS, tailMs: 0, flushes: false }
+  const { startMs, durationMs } = await snapshotUnderLoad(control, server, load, signal)
   const { snapshots } = await control.footprint(server)
-  const sizeBytes = forcedSize(snapshots, machineMs() - (endMs - durationMs))
-  return { sizeBytes, durationMs, latencyUs: latencyBetween(recorded, endMs - durationMs, endMs) }
+  const sizeBytes = forcedSize(snapshots, machineMs() - startMs)
+  return { sizeBytes, durationMs, latencyUs: latencyBetween(recorded, startMs, startMs + durationMs) }
 }
 
 /**

@@ -1,7 +1,4 @@
 /** Measures the latency over a snapshot cycle: short cycles whole, and long ones by forcing snapshots under the same load. */
-import { setTimeout as sleep } from 'node:timers/promises'
-import { mean } from 'simple-statistics'
-import { untilAborted } from '../../../base/io/until-aborted.ts'
 import type { LatencyHistogram } from '../../../base/stats/latency-histogram.ts'
 import { PERCENTILES } from '../../../base/stats/percentiles.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
@@ -14,7 +11,7 @@ import { PhaseFigures } from '../result/phase-figures.ts'
 import { countedPauses } from '../run/gc-pauses.ts'
 import { settledServers } from '../run/recovery.ts'
 import { CYCLE_COSTS, measuredCost, missingCost, type CostResult, type SnapshotCycle } from './cost-metrics.ts'
-import { cycleLatency, latencyWhere, type SnapshotWindow } from './cycle-latency.ts'
+import { latencyWhere } from './cycle-latency.ts'
 import { transactionsSince } from './log-growth.ts'
 import {
   expectedSnapshotMs,
@@ -22,6 +19,8 @@ import {
   snapshotIntervalMs,
   snapshotShare,
 } from '../../../plan/model/planned-cycle.ts'
+import { cycleOf, delaysUntilMs, TAIL_MS, type RecordedSnapshot } from './cycle-of.ts'
+import { LEAD_MS, snapshotUnderLoad } from './forced-snapshot.ts'
 
 interface CycleRun {
   readonly plan: RunPlan
@@ -38,15 +37,6 @@ export type CycleEffort = 'run' | 'trial'
 
 /** The servers write their own snapshots during this load, or so many snapshots are forced. */
 type CycleMethod = { readonly loadMs: number } | { readonly snapshots: number; readonly gapMs: number }
-
-/** By `machineMs`. */
-interface Snapshot {
-  readonly server: number
-  readonly startMs: number
-  readonly durationMs: number
-  /** The time after its end in which it was flushed to the disk. Absent: the system does that when it chooses. */
-  readonly flushMs?: number
-}
 
 export const CYCLE_PHASE = 'measuring a snapshot cycle'
 /** Gives the write rate, and the latency between snapshots. */
@@ -68,13 +58,6 @@ const RUN_SHARE_MIN = 0.005
 /** From this use of the cores on, a snapshot has to share its core with the load. */
 const BUSY_CORES_SHARE = 0.75
 const INTERVAL_MS = 100
-/** The load is flowing by then. */
-const LEAD_MS = 300
-/** The requests that a snapshot has delayed are answered within this time after its end. */
-const TAIL_MS = 700
-/** On busy cores the backlog takes longer to drain. It must not count as the time between snapshots, which has a far higher weight. */
-const TAIL_SHARE = 0.25
-const INTERVAL_FACTORS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 1, 2, 3, 5, 10, 20, 50, 100]
 const REPORTED = ['p50', 'p99', 'p999'] as const
 
 /** About how long `measureCycle` takes. */
@@ -138,10 +121,6 @@ function productionSnapshotMs({ production }: RunPlan): number {
   return production?.longestSnapshotMs?.value ?? 0
 }
 
-function tailMsOf(snapshotMs: number): number {
-  return Math.max(TAIL_MS, TAIL_SHARE * snapshotMs)
-}
-
 function missing(problem: string): readonly CostResult[] {
   return CYCLE_COSTS.map((name) => missingCost(name, problem))
 }
@@ -151,7 +130,7 @@ class CycleRecording {
   hasBusyCores = false
   readonly #run: CycleRun
   readonly #leader: number
-  readonly #forced: Snapshot[] = []
+  readonly #forced: RecordedSnapshot[] = []
   readonly #startMs = machineMs()
 
   constructor(run: CycleRun, leader: number) {
@@ -171,76 +150,37 @@ class CycleRecording {
    */
   async forceSnapshot(server: number): Promise<void> {
     const { plan, control, signal } = this.#run
-    let endMs = Infinity
-    const write = async (): Promise<void> => {
-      await sleep(LEAD_MS)
-      const durationMs = await untilAborted(control.probe(server, 'snapshot'), signal)
-      if (durationMs === null) throw signal.reason
-      const writtenMs = machineMs()
-      await control.flushSnapshots(server)
-      this.#forced.push({ server, startMs: writtenMs - durationMs, durationMs, flushMs: machineMs() - writtenMs })
-    }
-    const keepLoading = async (): Promise<void> => {
-      const expectedMs = this.#forced.at(-1)?.durationMs ?? expectedSnapshotMs(plan)
-      await this.load(LEAD_MS + expectedMs + TAIL_MS)
-      while (machineMs() < endMs + TAIL_MS && !signal.aborted)
-        await this.load(Math.min(expectedMs / 2 + TAIL_MS, endMs + TAIL_MS - machineMs()))
-    }
-    await Promise.all([write().finally(() => (endMs = machineMs())), keepLoading()])
+    const expectedMs = this.#forced.at(-1)?.durationMs ?? expectedSnapshotMs(plan)
+    const steps = { firstMs: LEAD_MS + expectedMs + TAIL_MS, laterMs: expectedMs / 2 + TAIL_MS, tailMs: TAIL_MS }
+    const load = { ...steps, run: (durationMs: number) => this.load(durationMs), flushes: true }
+    this.#forced.push(await snapshotUnderLoad(control, server, load, signal))
   }
 
   /** @returns null if more time between snapshots is needed, unless it is the last try */
   async costs(intervalMs: number, isLastTry: boolean): Promise<readonly CostResult[] | null> {
     const { plan, load } = this.#run
-    const endMs = machineMs()
+    const toMs = machineMs()
     const events = await this.#run.ensemble.events()
-    const snapshots = this.#snapshots(events)
-    const windows = snapshots.map(({ server, startMs, durationMs, flushMs = 0 }): SnapshotWindow => ({
-      role: server === this.#leader ? 'leader' : 'other',
-      fromMs: startMs,
-      toMs: startMs + durationMs + flushMs + tailMsOf(durationMs),
-      isWhole: startMs >= this.#startMs && startMs + durationMs <= endMs,
-    }))
-    const durations = snapshots.filter((_, at) => windows[at]?.isWhole === true).map(({ durationMs }) => durationMs)
-    if (durations.length === 0) return missing('the servers have reported no snapshot')
-    const servers = plan.voters + plan.observers
-    const measuredMs = mean(durations)
-    const productionMs = productionSnapshotMs(plan)
-    const isOfProduction = productionMs > 0 && this.#forced.length > 0
-    const snapshotMs = isOfProduction ? productionMs : measuredMs
-    // A longer snapshot delays as many requests as several of the measured ones.
-    const each = snapshotMs / measuredMs
-    const hasOthers = windows.some(({ role, isWhole }) => role === 'other' && isWhole)
-    const latencies = cycleLatency(this.phases, windows, { leader: each, other: hasOthers ? each * (servers - 1) : 0 })
-    const requests = (load.ratePerSecond * intervalMs) / 1_000
-    const cycle = {
+    const found = cycleOf(this.phases, this.#snapshots(events), {
+      servers: plan.voters + plan.observers,
+      leader: this.#leader,
+      ratePerSecond: load.ratePerSecond,
       intervalMs,
-      snapshotMs,
-      share: Math.min(1, (servers * snapshotMs) / intervalMs),
-      ...(isOfProduction && { isOfProduction }),
-      ...(this.hasBusyCores && { hasBusyCores: true as const }),
-      betweenP99Us: latencies?.between.percentileUs(990) ?? null,
-      ...(latencies && {
-        atOtherIntervals: INTERVAL_FACTORS.flatMap((factor) => {
-          const p99Us = latencies.ofCycle(factor * requests).nearestRankUs(990)
-          return p99Us === null ? [] : { intervalMs: factor * intervalMs, p99Us }
-        }),
-      }),
-      snapshots: durations.length,
+      fromMs: this.#startMs,
+      toMs,
+      isEstimate: this.#forced.length > 0,
+      productionSnapshotMs: productionSnapshotMs(plan) || null,
+    })
+    if (found === null) return missing('the servers have reported no snapshot')
+    const { cycle, latencies, betweenMs } = found
+    if (cycle.isEstimate && betweenMs < BETWEEN_MS / 2 && !isLastTry) return null
+    return this.#results(latencies, {
+      ...cycle,
+      ...(this.hasBusyCores && { hasBusyCores: true }),
       ...(plan.engine === 'apache' && {
         gc: countedPauses(events.filter(({ atMs }) => atMs + machineOffsetMs() >= this.#startMs)),
       }),
-    } as const
-    if (this.#forced.length === 0)
-      return this.#results(
-        latencyWhere(this.phases, () => true),
-        { ...cycle, isEstimate: false },
-      )
-    const betweenMs = (1_000 * (latencies?.between.count ?? 0)) / load.ratePerSecond
-    if (betweenMs < BETWEEN_MS / 2 && !isLastTry) return null
-    // Without any time between snapshots, the recording needs no weights.
-    const whole = latencies?.ofCycle(requests) ?? latencyWhere(this.phases, () => true)
-    return this.#results(whole, { ...cycle, isEstimate: true })
+    })
   }
 
   /** A percentile needs ten requests above it, which the weights of an estimate must not pretend. */
@@ -257,7 +197,7 @@ class CycleRecording {
   }
 
   /** The forced snapshots, and those that the servers have begun by themselves. */
-  #snapshots(events: Awaited<ReturnType<Ensemble['events']>>): readonly Snapshot[] {
+  #snapshots(events: Awaited<ReturnType<Ensemble['events']>>): readonly RecordedSnapshot[] {
     const { plan } = this.#run
     const logged = events.flatMap(({ kind, server, atMs, durationMs }) =>
       kind === 'snapshot'
@@ -268,14 +208,11 @@ class CycleRecording {
           }
         : [],
     )
-    const endOf = ({ startMs, durationMs }: Snapshot): number => startMs + durationMs
-    const isForced = (one: Snapshot): boolean =>
+    const endOf = ({ startMs, durationMs }: RecordedSnapshot): number => startMs + durationMs
+    const isForced = (one: RecordedSnapshot): boolean =>
       this.#forced.some(
         (other) => one.server === other.server && one.startMs < endOf(other) && other.startMs < endOf(one),
       )
-    return [
-      ...this.#forced,
-      ...logged.filter((each) => endOf(each) + tailMsOf(each.durationMs) >= this.#startMs && !isForced(each)),
-    ]
+    return [...this.#forced, ...logged.filter((each) => delaysUntilMs(each) >= this.#startMs && !isForced(each))]
   }
 }
