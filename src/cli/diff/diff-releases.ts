@@ -18,6 +18,7 @@ import type { DiffFlags } from '../../library/call/options.ts'
 import { documentOf, recordsText } from '../shell/output-form.ts'
 import type { Shell } from '../shell/shell.ts'
 import { refuseOutput, savePlan } from './diff-plan.ts'
+import { installedReleases } from '../../harness/ensemble/apache/find-zookeeper.ts'
 
 const USAGE = 'Specify one file and two releases: zktune diff zoo.cfg 3.8.4 3.9.4'
 
@@ -56,15 +57,21 @@ export function diffReleases(operands: readonly string[], flags: DiffFlags, shel
   if (flags.plain === true) shell.print(recordsText(releaseDiffRecords(differences)))
   else if (flags.quiet === true) shell.print(`${releaseCountText(differences)}\n`)
   else if (flags.json === true) shell.print(documentOf('diff', { files: paths, ...differences }))
-  else shell.print(terminalText(releaseDiffDocument(differences, path, rehearsalOf(differences, path)), shell.terminal))
+  else
+    shell.print(
+      terminalText(releaseDiffDocument(differences, path, rehearsalOf(differences, path, shell)), shell.terminal),
+    )
 }
 
 /** @returns nothing if zktune cannot run one of the releases */
-function rehearsalOf({ releases }: ReleaseDifferences, path: string | null): readonly string[] {
+function rehearsalOf({ releases }: ReleaseDifferences, path: string | null, { environment }: Shell): readonly string[] {
+  const installed = installedReleases(environment).map(({ version }) => version)
   const [from, to] = releases
   if (from === to || releases.some((version) => /^3\.[0-4]\./.test(version))) return []
   return [
-    ...releases.map((version) => commandLine('zktune install', [version])),
+    ...releases
+      .filter((version) => !installed.includes(version))
+      .map((version) => commandLine('zktune install', [version])),
     commandLine('zktune verify', [], {
       '--engine': 'apache',
       '--config': path === STDIN ? null : path,

@@ -1,6 +1,6 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
-import { cachedReleases } from '../../harness/ensemble/apache/find-zookeeper.ts'
+import { cachedReleases, installedVersion } from '../../harness/ensemble/apache/find-zookeeper.ts'
 import { APACHE_ARCHIVE, checksumIn, fromArchive } from '../../harness/ensemble/apache/install/from-archive.ts'
 import { fromMaven } from '../../harness/ensemble/apache/install/from-maven.ts'
 import { installRelease, type ReleaseSource } from '../../harness/ensemble/apache/install/install-release.ts'
@@ -8,6 +8,9 @@ import { versionToInstall } from '../../library/plan/chosen-release.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
 import type { InstallFlags } from '../../library/call/options.ts'
 import type { Shell } from '../shell/shell.ts'
+
+const DEFAULT_HINT =
+  'To make Apache the default engine, add the line engine=apache at the top of zktune.ini, in your working directory or in ~/.config/zktune.'
 
 /** Prints only the folder on stdout, so that a script can use it. Without a release, it lists the installed ones. */
 export async function install(release: string | undefined, flags: InstallFlags, shell: Shell): Promise<ExitCode> {
@@ -22,7 +25,9 @@ export async function install(release: string | undefined, flags: InstallFlags, 
   const unchecked =
     !isNew && flags.sha512 !== undefined ? ' To check --sha512, delete its folder and install it again.' : ''
   progress.note(`Apache ZooKeeper ${version} is ${isNew ? '' : 'already '}installed.${unchecked}`)
-  if (isNew) progress.note(`Next: zktune bench --engine apache --zookeeper-version ${version}`)
+  const isDefault = installedVersion({ home: null, environment }) === version
+  progress.note(DEFAULT_HINT)
+  progress.note(`Next: zktune bench --engine apache${isDefault ? '' : ` --zookeeper-version ${version}`}`)
   shell.print(flags.json === true ? documentOf([{ version, home }]) : `${home}\n`)
   return EXIT.done
 }

@@ -6,7 +6,11 @@ import { exactRelease, parseRelease, releaseText, versionText, type Release } fr
 import { installableVersion, OLDEST_INSTALLABLE, TESTED_RELEASES } from '../../config/catalogue/tested-releases.ts'
 import { refuseUnlessCan, type EngineKind } from '../../plan/model/engine.ts'
 import type { WantedRelease } from '../../plan/model/plan.ts'
-import { cachedReleases, installedRelease } from '../../harness/ensemble/apache/find-zookeeper.ts'
+import {
+  installedRelease,
+  installedReleases,
+  type ZooKeeperInstallation,
+} from '../../harness/ensemble/apache/find-zookeeper.ts'
 import type { Environment } from '../../harness/ensemble/apache/release-cache.ts'
 import type { AppliedSetting } from '../call/caller.ts'
 
@@ -41,16 +45,16 @@ export function chooseRelease({ wanted, home, hasHosts }: ReleaseRequest, enviro
     matches(chosen.version, release) ? chosen : { ...chosen, warning: mismatch(wanted, chosen.version, mend) }
   if (home !== null)
     return wanted.by === 'flag' && usual !== null ? warned(asUsual, 'Remove --zookeeper-home.') : asUsual
-  const cached = cachedReleases(environment)
-  const exact = cached.find(({ version }) => matches(version, release))
+  const installed = installedReleases(environment)
+  const exact = installed.find(({ version }) => matches(version, release))
   if ((environment['ZOOKEEPER_HOME'] ?? '') !== '') {
     return warned(asUsual, `Unset ZOOKEEPER_HOME.${exact === undefined ? ` ${installFix(release)}` : ''}`)
   }
   const line = { major: release.major, minor: release.minor }
-  const ofLine = matches(usual, line) ? undefined : cached.find(({ version }) => matches(version, line))
+  const ofLine = matches(usual, line) ? undefined : installed.find(({ version }) => matches(version, line))
   const closest = exact ?? ofLine
   return warned(
-    closest === undefined ? asUsual : { ...asUsual, home: closest.home, version: closest.version },
+    closest === undefined || (closest.layout === 'debian' && closest.version === usual) ? asUsual : selected(closest),
     installFix(release),
   )
 }
@@ -92,15 +96,16 @@ function matches(version: string | null, wanted: Release): boolean {
 
 /** `--zookeeper-home` and `$ZOOKEEPER_HOME` do not win here, because they cannot be two releases. */
 function required(wanted: WantedRelease, release: Release, environment: Environment): ChosenRelease {
-  const installed = installedRelease({ home: null, environment: { ...environment, ZOOKEEPER_HOME: '' } })
-  const found = [...cachedReleases(environment), ...(installed === null ? [] : [installed])].find(({ version }) =>
-    matches(version, release),
-  )
+  const found = installedReleases(environment).find(({ version }) => matches(version, release))
   if (found === undefined) {
     const what = `Apache ZooKeeper ${wanted.version} is not installed`
     throw new ZktuneError('NotSupported', { where: wanted.where, what, mend: installFix(release) })
   }
-  return { home: found.layout === 'debian' ? dirname(found.home) : found.home, version: found.version, warning: null }
+  return selected(found)
+}
+
+function selected({ layout, home, version }: ZooKeeperInstallation): ChosenRelease {
+  return { home: layout === 'debian' ? dirname(home) : home, version, warning: null }
 }
 
 /** Hosts do not see the cache of this machine. Only the name of an archive tells their release in advance. */

@@ -58,6 +58,7 @@ import { conditionsOf } from './search-conditions.ts'
 import { choicesOf, spaceOptionsOf, withFirstLogDir } from './search-space-flags.ts'
 import { planFor, planForTrials } from '../plan/planner.ts'
 import type { AppliedSetting } from '../call/caller.ts'
+import { systemRelease } from '../../harness/ensemble/apache/find-zookeeper.ts'
 
 /** With a large tree, one such change and the closing checks take about ten minutes, so a run ends within fifteen. */
 const CAPACITY_WITHIN_MS = 300_000
@@ -316,6 +317,7 @@ export function decisionsOf({
   task: { space, plan, todayPlan, keepsJvms, keepsEnsembles, isRaceOnly, transfer, repairs = [], promising = [] },
   startFixes,
 }: PreparedSearch): SearchDecisions {
+  const cachedRelease = selectedRelease(plan)
   return {
     keepsBudget: true,
     ...(needsCalibration(plan) && { calibrates: true }),
@@ -333,9 +335,7 @@ export function decisionsOf({
     searchedKeys: space.dimensions.map(({ key }) => key),
     warmupMs: plan.warmupMs,
     ...(plan.warmupLimitMs === undefined ? {} : { warmupLimitMs: plan.warmupLimitMs }),
-    ...(plan.apache?.wanted?.hasChosenHome === true && plan.apache.version
-      ? { cachedRelease: plan.apache.version }
-      : {}),
+    ...(cachedRelease !== null && { cachedRelease }),
     ...(plan.apache?.jvm === undefined ? {} : { jvm: plan.apache.jvm }),
     ...(plan.apache?.javaEnv === undefined ? {} : { heapBytes: plan.apache.heapBytes }),
   }
@@ -346,9 +346,23 @@ function treeIn(production: Production): RecommendTask['statedTree'] {
   return production.znodes === undefined || valueBytes === null ? null : { znodes: production.znodes.value, valueBytes }
 }
 
+/** The version of an installation that zktune has selected; null if the user has named a folder, and on hosts. */
+function selectedRelease({ apache, hosts }: RunPlan): string | null {
+  const isSelected =
+    apache?.wanted?.hasChosenHome === true || (hosts === undefined && !namesHome(apache?.zookeeperHome))
+  return isSelected ? (apache?.version ?? null) : null
+}
+
+function namesHome(flag: string | null | undefined): boolean {
+  return (flag ?? process.env['ZOOKEEPER_HOME'] ?? '') !== ''
+}
+
 /** A resumed search stays on its release, also when the user has installed another one since. */
 export function keptRelease(resumed: SavedSearch | null): Pick<PlanSource, 'wantedRelease'> {
   if (resumed === null) return {}
-  const version = resumed.cachedRelease
-  return { wantedRelease: version === undefined ? null : { version, by: 'argument', where: '--resume' } }
+  const { cachedRelease, flags } = resumed
+  // Releases up to 0.10.0 preferred the installation of the system, and did not record that.
+  const ofSystem = flags.hosts === undefined && !namesHome(flags.zookeeperHome) ? systemRelease()?.version : null
+  const version = cachedRelease ?? ofSystem ?? null
+  return { wantedRelease: version === null ? null : { version, by: 'argument', where: '--resume' } }
 }

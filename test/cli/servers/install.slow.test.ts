@@ -10,6 +10,9 @@ import { gzipSync } from 'node:zlib'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { tarArchive } from '../../../src/cli/hosts/tar-archive.ts'
 import { zktuneIn } from '../zktune.ts'
+import { findZooKeeper } from '../../../src/harness/ensemble/apache/find-zookeeper.ts'
+import { missingClass } from '../../../src/harness/ensemble/apache/required-classes.ts'
+import { plannedSetting } from '../../../src/plan/model/planned-setting.ts'
 
 const NAME = 'apache-zookeeper-3.9.7-bin'
 const PATH = `/dist/zookeeper-3.9.7/${NAME}.tar.gz`
@@ -134,4 +137,35 @@ test('names a cache that cannot be written, and a missing Maven', async () => {
   rmSync(join(cache, 'zktune'), { recursive: true })
   writeFileSync(join(cache, 'zktune'), '')
   expect((await install('3.9.7')).stderr).toContain('Set XDG_CACHE_HOME')
+})
+
+test('says how to make Apache the default, and that line works', async () => {
+  const line = /add the line (\S+) at the top of zktune.ini/.exec((await install('3.9.7')).stderr)?.[1]
+  writeFileSync(join(cache, 'zktune.ini'), `${line}\n`)
+  const { stdout } = await zktuneIn({ folder: cache, environment: {} }, 'bench', '--print-config')
+  expect(stdout).toMatch(/\nengine +apache /)
+})
+
+/** A Maven whose repository has the provider only for 3.9.3. */
+const MAVEN = `#!/bin/sh
+provider=$(sed -n 's|.*prometheus-metrics</artifactId><version>\\([^<]*\\).*|\\1|p' pom.xml)
+case "$provider" in
+  '[3.9.0,3.9.7)') mkdir -p probe; touch probe/zookeeper-prometheus-metrics-3.9.3.jar ;;
+  '') mkdir -p home/lib; touch home/lib/zookeeper-3.9.7.jar ;;
+  *) echo 'Could not find artifact zookeeper-prometheus-metrics'; exit 1 ;;
+esac
+`
+
+test('names the nearest release for which Maven has the Prometheus provider, also in a later run that needs it', async () => {
+  writeFileSync(join(cache, 'mvn'), MAVEN, { mode: 0o755 })
+  const { code, stdout, stderr } = await run(['3.9.7', '--maven'], `${cache}:${process.env['PATH']}`)
+  expect(code, stderr).toBe(0)
+  expect(stderr).toContain('The nearest release that has one is 3.9.3')
+  const environment = { XDG_CACHE_HOME: cache }
+  const installation = findZooKeeper({ home: null, environment })
+  // The package of the distribution is passed over.
+  expect(installation.home).toBe(stdout.trim())
+  const provider = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
+  const setting = plannedSetting('metricsProvider.className', provider, { kind: 'default' })
+  expect(missingClass([setting], installation, environment)?.mend).toContain('zktune install 3.9.3 --maven')
 })

@@ -55,7 +55,7 @@ const SIDE_JAR = /-(tests|sources|javadoc|osgi)\.jar$/
 const ALTERNATIVE = '--engine builtin needs neither ZooKeeper nor Java.'
 
 /**
- * Finds ZooKeeper with the flag, then with ZOOKEEPER_HOME, then in the usual locations, then in the cache of `zktune install`.
+ * Finds ZooKeeper with the flag, then with ZOOKEEPER_HOME, then in the cache of `zktune install`, then in the usual locations.
  * @throws ZktuneError BadConfigValue when the flag or the variable names a wrong folder, NotSupported when ZooKeeper is
  * not installed
  */
@@ -69,22 +69,27 @@ export function findZooKeeper({ home, environment, root = '/' }: FindZooKeeperOp
   if (home !== null) return installationIn(home, '--zookeeper-home', root)
   const fromEnvironment = environment['ZOOKEEPER_HOME'] ?? ''
   if (fromEnvironment !== '') return installationIn(fromEnvironment, 'ZOOKEEPER_HOME', root)
-  const debian = debianIn(join(root, DEBIAN_JARS))
-  if (debian !== null) return debian
-  for (const folder of [
-    ...USUAL_HOMES.map((path) => join(root, path)),
-    ...unpackedIn(USUAL_PARENTS.map((path) => join(root, path))),
-  ]) {
-    const found = unpackedRelease(folder)
-    if (found !== null) return found
-  }
-  const [newest] = cachedReleases(environment)
-  if (newest !== undefined) return newest
+  const found = cachedReleases(environment)[0] ?? systemRelease(root)
+  if (found !== null) return found
   throw new ZktuneError('NotSupported', {
     where: '--engine apache',
     what: 'Apache ZooKeeper is not installed',
     mend: `${HOW_TO_INSTALL} ${ALTERNATIVE}`,
   })
+}
+
+/** The package of the distribution, or else a release in one of the usual folders; null without one. */
+export function systemRelease(root = '/'): ZooKeeperInstallation | null {
+  const folders = [
+    ...USUAL_HOMES.map((path) => join(root, path)),
+    ...unpackedIn(USUAL_PARENTS.map((path) => join(root, path))),
+  ]
+  return debianIn(join(root, DEBIAN_JARS)) ?? folders.flatMap((folder) => unpackedRelease(folder) ?? [])[0] ?? null
+}
+
+/** All releases that a version can select: those of `zktune install`, newest first, and then that of the system. */
+export function installedReleases(environment: Environment): readonly ZooKeeperInstallation[] {
+  return [...cachedReleases(environment), ...[systemRelease() ?? []].flat()]
 }
 
 /** The installation that `findZooKeeper` finds; null without one. */

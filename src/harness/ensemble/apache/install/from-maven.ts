@@ -1,9 +1,10 @@
 /** The jars of a release, through the user's Maven, with its repositories, proxies and checksums. */
-import { writeFileSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ZktuneError } from '../../../../base/kernel/errors.ts'
 import { exactRelease } from '../../../../config/catalogue/release.ts'
-import type { Environment } from '../release-cache.ts'
+import { cachedReleases } from '../find-zookeeper.ts'
+import { NEAREST_PROVIDER_FILE, type Environment } from '../release-cache.ts'
 import type { ReleaseSource } from './install-release.ts'
 import { runProgram, type ProgramEnd } from './run-program.ts'
 
@@ -25,28 +26,50 @@ const ZOOKEEPER = 'org.apache.zookeeper'
 const COPY_GOAL = 'org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies'
 /** The Prometheus provider came with 3.6. */
 const PROMETHEUS_SINCE = 6
+const PROVIDER = { group: ZOOKEEPER, artifact: 'zookeeper-prometheus-metrics' }
+const PROVIDER_JAR = /^zookeeper-prometheus-metrics-(\d+\.\d+\.\d+)\.jar$/
+const INTO_HOME = '-DoutputDirectory=home/lib'
 
 export function fromMaven({ environment, signal, onStep }: MavenOptions): ReleaseSource {
   return async (version, draft) => {
     const home = join(draft, 'home')
-    const copy = (dependencies: readonly Dependency[]): Promise<ProgramEnd> => {
+    const copy = (dependencies: readonly Dependency[], ...options: readonly string[]): Promise<ProgramEnd> => {
       writeFileSync(join(draft, 'pom.xml'), pomOf(version, dependencies))
-      const words = ['--quiet', '--batch-mode', '--strict-checksums', COPY_GOAL, '-DoutputDirectory=home/lib']
-      return runProgram('mvn', [...words, '-DincludeScope=runtime'], { folder: draft, environment, signal })
+      const words = ['--quiet', '--batch-mode', '--strict-checksums', COPY_GOAL, '-DincludeScope=runtime', ...options]
+      return runProgram('mvn', words, { folder: draft, environment, signal })
+    }
+    // Maven takes the newest release within a range.
+    const newestProviderIn = async (range: string): Promise<string | undefined> => {
+      const found = await copy([{ ...PROVIDER, version: range }], '-DoutputDirectory=probe', '-DexcludeTransitive=true')
+      if (found.kind !== 'done') return undefined
+      return readdirSync(join(draft, 'probe')).flatMap((name) => PROVIDER_JAR.exec(name)?.[1] ?? [])[0]
     }
     onStep(`Getting the jars of ${version} with Maven`)
     const minor = exactRelease(version)?.minor ?? 0
     const needed = dependenciesOf(version, minor)
-    const provider = { group: ZOOKEEPER, artifact: 'zookeeper-prometheus-metrics', version }
-    let end = await copy(minor < PROMETHEUS_SINCE ? needed : [...needed, provider])
-    if (end.kind === 'failed' && end.output.includes(provider.artifact)) {
-      end = await copy(needed)
-      if (end.kind === 'done')
-        onStep('Maven has no Prometheus provider of this release, so it is installed without one.')
+    let end = await copy(minor < PROMETHEUS_SINCE ? needed : [...needed, { ...PROVIDER, version }], INTO_HOME)
+    if (end.kind === 'failed' && end.output.includes(PROVIDER.artifact)) {
+      end = await copy(needed, INTO_HOME)
+      if (end.kind === 'done') {
+        const nearest =
+          (await newestProviderIn(`[3.${minor}.0,${version})`)) ??
+          (await newestProviderIn(`(${version},3.${minor}.999]`)) ??
+          (await newestProviderIn(`[3.${PROMETHEUS_SINCE}.0,${version})`))
+        if (nearest !== undefined) writeFileSync(join(home, NEAREST_PROVIDER_FILE), `${nearest}\n`)
+        onStep(missingProviderText(version, nearest, environment))
+      }
     }
     if (end.kind === 'done') return home
     throw end.kind === 'failed' ? mavenFailed(version, end.output) : mavenNotFound()
   }
+}
+
+function missingProviderText(version: string, nearest: string | undefined, environment: Environment): string {
+  const lacks = `Maven has no Prometheus provider for ${version}, so this release is installed without it.`
+  if (nearest === undefined) return `${lacks} Apache's binary archive includes the provider.`
+  const isInstalled = cachedReleases(environment).some((each) => each.version === nearest)
+  const use = isInstalled ? `add --zookeeper-version ${nearest}` : `run: zktune install ${nearest} --maven`
+  return `${lacks} The nearest release that has one is ${nearest}. To measure the provider, ${use}`
 }
 
 /** As in `lib` of the binary archive. The pom of the server marks most of them as provided, so Maven would leave them out. */
