@@ -275,6 +275,8 @@ describe('in the folder of the user', () => {
       const example = comparisonExample({ factor: 1.02, noise: 0.1 })
       const comparisons = example.comparisons.map((each) => ({
         ...each,
+        // The built-in engine can answer only for a change that has the same effect on Apache ZooKeeper.
+        differences: each.differences.map((own) => ({ ...own, onApache: { kind: 'similar' } as const })),
         figures: each.figures.map((figure) => ({ ...figure, morePairs })),
       }))
       const result: CompareResult = {

@@ -124,7 +124,7 @@ describe('a comparison', () => {
         const open = result.comparisons[0]?.figures.filter(
           (each) => each.verdict === 'inconclusive' && !isOutOfReach(each),
         )
-        const reasons = /(?:may be|looks) [^.]*; [^.]* settle it\.|changes only slightly, if at all: between [^;.]*\./g
+        const reasons = /(?:may be|looks) [^.]*; [^.]* settle it\.|shows no difference larger than \d+ %\./g
         const isSmall = result.comparisons.every((comparison) => hasSmallEffect(comparison, result))
         const unsettled = isSmall ? text.match(/may be better or worse\./g) : null
         expect([...(text.match(reasons) ?? []), ...(unsettled ?? [])], text).toHaveLength(open?.length ?? 0)

@@ -22,7 +22,10 @@ export const EXAMPLES = {
   ],
   compare: [
     { line: 'zktune compare durable batched-sync', does: 'two profiles' },
-    { line: 'zktune compare old.cfg new.cfg --format markdown', does: 'two files, as a report for a pull request' },
+    {
+      line: 'zktune compare old.cfg new.cfg --engine apache --format markdown',
+      does: 'two files on Apache ZooKeeper, as a report for a pull request',
+    },
     { line: 'zktune compare old.cfg new.cfg --until-conclusive --fail-on worse', does: 'a regression check for CI' },
     {
       line: 'zktune compare small-cluster medium-cluster --failover',
@@ -48,8 +51,8 @@ export const EXAMPLES = {
       does: 'heap, memory, disk and limits, in seconds',
     },
     {
-      line: 'zktune recommend zoo.cfg --workload write-heavy --output advice',
-      does: 'improve a zoo.cfg for a write-heavy load',
+      line: 'zktune recommend zoo.cfg --engine apache --workload write-heavy --output advice',
+      does: 'improve a zoo.cfg for a write-heavy load, with trials on Apache ZooKeeper',
     },
     {
       line: "zktune recommend --objective 'p99 at 5000/s' --slo 'set.p99<20ms' --tolerate 1 --budget 20m",

@@ -14,6 +14,8 @@ import { heapOf } from '../../plan/model/heap.ts'
 const SLICES_MS: readonly number[] = [250, 500, 1_000]
 /** The queues must be full before a slice counts, which is after a fifth of its length. */
 const LATENCIES_PER_SLICE = 5
+/** The longest mean latency for which a slice fits. */
+export const SLICEABLE_WAIT_MS = Math.max(...SLICES_MS) / LATENCIES_PER_SLICE
 /** Clients and servers give up after about half of a timeout without an answer. */
 const PAUSE_OF_TIMEOUT = 0.25
 const MEMORY_SHARE_MAX = 0.5

@@ -45,7 +45,8 @@ export async function compare(
   const { progress } = caller
   const planned = await planComparison(names, flags, caller, problems)
   const { request } = planned
-  for (const text of [...remarksOf(request.arms), ...engineWarnings(request.arms)]) progress.note(text)
+  for (const text of [...remarksOf(request.arms), ...(request.sweep ? engineWarnings(request.arms) : [])])
+    progress.note(text)
   for (const text of await interruptibly(() => calculatedNotes(request), caller.signal)) progress.note(text)
   if (request.length.kind === 'pairs' && flags.pairs !== undefined) {
     for (const { text } of pairsNotes(request.length.pairs)) progress.note(text)

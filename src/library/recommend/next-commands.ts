@@ -25,8 +25,14 @@ export function nextCommands(
   const connect = connectStringOf(flags.from ?? [])
   const afterRollout = connect === '' ? null : commandLine('zktune diff', [output, connect], accessFlagsOf(flags))
   if (isMeasured(recommendation)) {
-    const onApache = hasApache(caller) ? searchOnApache(flags, folder) : null
-    return { doctor, onApache, afterRollout, accept: (name) => acceptCommand(recommendation, output, name) }
+    const onApache = searchOnApache(flags, folder)
+    return {
+      doctor,
+      onApache,
+      hasApache: hasApache(caller),
+      afterRollout,
+      accept: (name) => acceptCommand(recommendation, output, name),
+    }
   }
   const nextOutput = { '--output': unusedName(output.replace(/-\d+$/, ''), folder) }
   // In a search, --heap is the heap of the test servers.
@@ -36,6 +42,7 @@ export function nextCommands(
   return {
     doctor,
     afterRollout,
+    hasApache: hasApache(caller),
     onApache: commandLine(lineOf({ ...search, engine: 'apache' }, null), [], nextOutput),
     accept: (name) => commandLine(recommendation.line, [], { [ACCEPT_FLAG]: name, ...nextOutput }),
   }

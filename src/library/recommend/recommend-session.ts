@@ -7,7 +7,7 @@ import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import type { RecommendFlags } from '../call/options.ts'
 
 /** Raise it when a search asks for other trials than before. */
-export const JOURNAL_VERSION = 12
+export const JOURNAL_VERSION = 13
 
 /** The first record of the journal: everything that is needed to resume the search. */
 export interface Session {
@@ -39,7 +39,7 @@ export interface SearchDecisions {
   readonly warmupMs: number
   /** Absent: the warm-up has a fixed duration. */
   readonly warmupLimitMs?: number
-  /** The release from `zktune install` that the trials run on; absent: the usual installation. */
+  /** The release that zktune has selected for the trials. Absent: the user has named a folder, or it is that of the system. */
   readonly cachedRelease?: string
   /** JVM options of the starting configuration; absent: the JVM chose them. */
   readonly jvm?: PlannedJvm

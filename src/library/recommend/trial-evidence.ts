@@ -12,16 +12,14 @@ import type { DisturbanceLog } from '../../harness/measure/machine/disturbance-l
 import { otherShareOf, type MachineFinding } from '../../harness/measure/machine/machine-finding.ts'
 import { metricName } from '../../harness/measure/result/metric.ts'
 import { isUnreachableHost } from '../../harness/trial/trial.ts'
-import { ranApacheFileOnBuiltin } from '../../report/bench/next-command.ts'
 import { breakdownNotes } from '../../report/recommend/interim-notes.ts'
 import { dangersOf } from '../../report/recommend/screen/dangers.ts'
 import { sizingHeadline } from '../../report/recommend/sizing/sizing-section.ts'
 import type { DecisionInputs } from '../../tools/recommend/decision/conclusion.ts'
 import { trackedFindings } from '../../tools/recommend/decision/lint/finding-states.ts'
-import { runsApache } from '../../tools/recommend/decision/outlook/builtin-figures.ts'
 import { diskText } from '../../tools/recommend/space/disk-text.ts'
 import { appliedFixText } from '../../tools/recommend/facts/fixed-start.ts'
-import { withoutNames, type RecommendFacts } from '../../tools/recommend/facts/recommend-facts.ts'
+import { withoutNames } from '../../tools/recommend/facts/recommend-facts.ts'
 import { withoutTargets } from '../../tools/recommend/facts/security-target.ts'
 import type { RaceRow } from '../../tools/recommend/race/row.ts'
 import { expectedClosingMs, surveyMsOf } from '../../tools/recommend/run/expected-duration.ts'
@@ -35,7 +33,7 @@ import type { Caller } from '../call/caller.ts'
 import { checkedMachine, lateProgramsNote } from '../plan/checked-machine.ts'
 import { openHosts } from '../plan/plan-hosts.ts'
 import { noteState } from '../plan/plan-state.ts'
-import { searchOnApache, shortPath } from './next-commands.ts'
+import { shortPath } from './next-commands.ts'
 import { openChoices } from './open-choices.ts'
 import { withoutSecrets } from './pinned-settings.ts'
 import { JOURNAL_VERSION, type Session } from './recommend-session.ts'
@@ -77,12 +75,6 @@ export async function measureInTrials(inputs: TrialInputs, caller: Caller): Prom
   if (resumed === null)
     for (const danger of dangersOf({ ...facts, lint }, false)) caller.progress.note(`Warning: ${danger}`)
   if (resumed === null) for (const note of breakdownNotes(facts.latency)) caller.progress.note(note)
-  const onApache =
-    resumed === null && flags.engine === undefined && isOfApache(facts, task.plan)
-      ? searchOnApache(flags, folder)
-      : null
-  if (onApache !== null)
-    caller.progress.note(`These trials run on the built-in engine. To measure Apache ZooKeeper, run: ${onApache}`)
   for (const what of dropped) caller.progress.note(`Skipped: ${what}.`)
   const host = resumed?.host ?? {
     ...task.host,
@@ -141,10 +133,6 @@ function planWith(profile: readonly string[], inputs: SearchSources, hosts: Conn
   const { request } = inputs
   const sources = { ...inputs, request: { ...request, flags: { ...request.flags, profile } } }
   return onHosts(hosts, taskOf(sources), sources).task.plan
-}
-
-function isOfApache({ production }: RecommendFacts, plan: RunPlan): boolean {
-  return runsApache(production) ?? ranApacheFileOnBuiltin(plan)
 }
 
 interface SearchContext extends Pick<TrialInputs, 'startMs' | 'onRows' | 'disturbances'> {

@@ -25,6 +25,7 @@ import { terminalText } from '../document/terminal.ts'
 import type { Style } from '../document/style.ts'
 import { commonProfilesText } from '../../plan/profiles/profile-names.ts'
 import { unappliedText } from '../config/gap-text.ts'
+import { loadCaveat } from './load-words.ts'
 
 const LINES_MAX = 24
 const COLUMNS_MAX = 80
@@ -47,7 +48,7 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   const end = [faultTable(result, false), thresholds, group(details, nextStep(result, hasApache))]
   // Every point of a sweep stays, however long the summary gets.
   const steps = scalingChart(result)
-  const textWith = (bars: Document, count: number, emptyText = '', head = title): string => {
+  const textWith = (bars: Document, count: number, notes: readonly string[] = [], head = title): string => {
     const unapplied = unappliedText(result.plan, causes.slice(count))
     const more =
       count === causes.length
@@ -62,7 +63,10 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
         steps,
         latencies,
         bars,
-        group(plain, paragraph(emptyText)),
+        group(
+          plain,
+          notes.map((note) => paragraph(note)),
+        ),
         costs,
         group(warnings(causes.slice(0, count)), paragraph(more)),
         end,
@@ -75,7 +79,9 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   const costLines = costs === null && steps === null ? 0 : linesOf(terminalText([costs, steps], style, COLUMNS_MAX))
   const fits = (text: string): boolean => linesOf(text) <= LINES_MAX + costLines
   const withAndWithoutNote = (bars: Document): readonly string[] =>
-    [emptyEnsembleText(result.plan), ''].map((note) => textWith(bars, causes.length, note))
+    [[loadCaveat(result), emptyEnsembleText(result.plan)], [emptyEnsembleText(result.plan)], []].map((notes) =>
+      textWith(bars, causes.length, notes),
+    )
   // The bars go first when the lines run out, then the last warnings.
   const texts = [
     ...BAR_COUNTS.flatMap((count) => withAndWithoutNote(calibrationChart(withMeansOfRuns(result), count))),
@@ -84,7 +90,7 @@ export function benchSummary(result: BenchResult, savedIn: string | null, style:
   ]
   // A harmful value explains the figures, so its warning stays.
   const harmfulCount = Number(result.plan.remarks.some(({ isHarmful }) => isHarmful))
-  return texts.find(fits) ?? textWith(null, harmfulCount, '', titleOf(withMeansOfRuns(result), titleText(result)))
+  return texts.find(fits) ?? textWith(null, harmfulCount, [], titleOf(withMeansOfRuns(result), titleText(result)))
 }
 
 /** `--quiet`: results, warnings and thresholds only. Ends with a newline. */
@@ -112,7 +118,11 @@ export function summaryParts(
   const tiled = rows.filter(({ rank }) => rank === 'throughput' || rank === 'requests')
   return {
     title: titleOf(result, withEngineExplained(titleText(result))),
-    headline: group(tiles(benchTiles(result), factsOf(tiled)), factsOf(rows.filter((row) => !tiled.includes(row)))),
+    headline: group(
+      tiles(benchTiles(result), factsOf(tiled)),
+      factsOf(rows.filter((row) => !tiled.includes(row))),
+      paragraph(loadCaveat(result)),
+    ),
     latencies: [latencyTable(result), cycleParagraph(result)],
     rows,
     costs: costFacts(result),

@@ -9,6 +9,7 @@ import type {
   LatencyMark,
 } from '../../harness/measure/result/bench-result.ts'
 import type { MachinePauses } from '../../harness/measure/machine/pause-meter.ts'
+import { listed } from '../../base/kernel/list-text.ts'
 
 const CAUSES: Readonly<Record<BottleneckCause, string>> = {
   'disk-syncs': 'disk syncs',
@@ -41,8 +42,17 @@ const SLOWER_UNDER_LOAD = 1.5
 /** So many syncs of the built-in engine may wait for a limit of the disk together. */
 const SYNCS_AT_ONCE = 4
 
-export function bottleneckText({ cause, setting, evidence }: Bottleneck): string {
-  return `${setting ?? CAUSES[cause]}: ${evidence}`
+export function bottleneckText(bottleneck: Bottleneck): string {
+  return `${bottleneckName(bottleneck)}: ${bottleneck.evidence}`
+}
+
+/** `all cores of the machine and globalOutstandingLimit` */
+export function bottleneckName({
+  cause,
+  setting,
+  reachedLimits = [],
+}: Pick<Bottleneck, 'cause' | 'setting' | 'reachedLimits'>): string {
+  return listed([setting ?? CAUSES[cause], ...(cause === 'unclear' ? [] : reachedLimits)], 'and')
 }
 
 /** `shared cores and the load generator`; empty without a mark. */

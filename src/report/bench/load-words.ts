@@ -5,6 +5,9 @@ import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import { hasMissedRate } from '../../harness/measure/result/missed-rate.ts'
 import { throughputClaim } from '../../harness/measure/calibration/throughput-claim.ts'
 
+/** For a throughput that is not the capacity. */
+export const HIGHER_LOAD_CAVEAT = 'A limit that acts only at a higher load would not show.'
+
 /** From the name alone: `at 70 % of full load`, `with 16 sessions`. */
 export function placeOf(name: string): string {
   const phase = phaseNamed(name)
@@ -30,4 +33,11 @@ export function loadOf(name: string, result: BenchResult): string {
   const phase = result.phases.find((each) => each.name === name)
   if (!phase?.ratePerSecond || phaseNamed(name).kind === 'replay') return placeOf(name)
   return `at ${rateText(phase.ratePerSecond)}${hasMissedRate(phase) ? ' (missed)' : ''}`
+}
+
+/** Empty for a capacity, and without a full load. */
+export function loadCaveat(result: BenchResult): string {
+  const { kind } = throughputClaim(result)
+  const hasFullLoad = result.headline.some(({ phase }) => phase === CAPACITY)
+  return hasFullLoad && (kind === 'of-load' || kind === 'at-least') ? HIGHER_LOAD_CAVEAT : ''
 }

@@ -14,6 +14,7 @@ import { capitalised } from '../document/text.ts'
 import {
   baselineName,
   betweenText,
+  boundText,
   excludesNoChange,
   hasSmallEffect,
   isBounded,
@@ -41,6 +42,7 @@ import {
 } from './failure-text.ts'
 import { equalSentences, gapSentences } from './side-gaps.ts'
 import { changedText, mainClause, needsNoVerdict, SPEED_NEUTRAL, tradeSentences } from './calculated-text.ts'
+import { spikeSentence } from './spike-text.ts'
 
 /** The most important first. */
 const VERDICTS: readonly ArmVerdict[] = ['failed', 'better', 'mixed', 'worse', 'inconclusive', 'no-difference']
@@ -131,10 +133,11 @@ function measuredTitle(result: CompareResult, comparison: ArmComparison): string
   if (comparison.verdict !== 'inconclusive' && decided.length > 0)
     return `${name} ${decided.map(speedOf).join(', but ')}`
   const measured = shownFigures(comparison).filter(({ ratio }) => ratio !== null)
-  const figure = measured.find(excludesNoChange) ?? measured[0]
-  return figure === undefined || isUntested(comparison) || isBlind(comparison)
-    ? `No verdict on ${both}`
-    : `Inconclusive: ${name} ${reachedText(figure)}`
+  const [first] = measured
+  if (first === undefined || isUntested(comparison)) return `No verdict on ${both}`
+  if (hasSmallEffect(comparison, result))
+    return `${capitalised(boundText(first))} in ${metricWords(first.metric)} between ${both}`
+  return `Inconclusive: ${name} ${reachedText(measured.find(excludesNoChange) ?? first)}`
 }
 
 /** The largest confirmed gain and the largest confirmed loss, the larger one first. */
@@ -149,13 +152,14 @@ function largestEffects(comparison: ArmComparison): readonly ComparedFigure[] {
 function tradeOf(result: CompareResult, comparison: ArmComparison): string {
   const { verdict } = comparison
   const costs = costSentences(result, comparison)
-  const speed = scalingSentence(result, comparison) ?? speedSentence(result, comparison, costs.length > 0)
+  const speed = [
+    scalingSentence(result, comparison) ?? speedSentence(result, comparison, costs.length > 0),
+    spikeSentence(result, comparison) ?? [],
+  ].flat()
   const onApache = [...apacheSentences(comparison.differences), ...readCostSentences(result.arms)]
   const hasSpeed = verdict !== 'inconclusive' && verdict !== 'no-difference'
   return [
-    hasSpeed
-      ? [speed, ...onApache, ...costs]
-      : [...costs, speed, ...(mainClause(comparison.calculated) === null ? onApache : [])],
+    hasSpeed ? [...speed, ...onApache, ...costs] : [...costs, ...speed, ...onApache],
     failureSentence(result, comparison) ?? [],
   ]
     .flat()
@@ -182,7 +186,7 @@ function speedSentence(result: CompareResult, comparison: ArmComparison, follows
   }
   const within = percent(result.design.minEffect)
   if (verdict === 'inconclusive' && hasSmallEffect(comparison, result))
-    return `${followsCosts ? 'The' : `With ${name}, the`} change in ${metricWords(first.metric)} is ${betweenText(first)}`
+    return `${capitalised(boundText(first))} in ${metricWords(first.metric)}: ${followsCosts ? 'the' : `with ${name}, the`} change is ${betweenText(first)}`
   const open = measured.filter((each) => each.verdict === 'inconclusive' && !isOutOfReach(each))
   const shown = open.find(excludesNoChange) ?? open[0]
   if (shown === undefined) {
@@ -272,7 +276,7 @@ export function openQuestions(
       return isCost(figure) ? 'has no pair in which both values are above 0' : 'has no pair with enough samples'
     if (low === null || high === null) return `has no interval from ${counted(pairs, 'pair')}`
     if (hasTooFewPairs(figure)) return `varies too much for ${counted(pairs, 'pair')}`
-    if (isBounded(figure, result)) return `changes only slightly, if at all: ${betweenText(figure)}`
+    if (isBounded(figure, result)) return `shows ${boundText(figure)}`
     if (!excludesNoChange(figure)) return 'may be better or worse'
     const looks = `looks ${ratio > 1 === isHigherBetter ? 'better' : 'worse'}`
     if (isSmall(figure, result)) return `${looks}, but perhaps by less than ${within}`

@@ -4,8 +4,8 @@ import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { repeatedComparison } from './compare-command.ts'
 import { calculatedPart, needsNoVerdict } from './calculated-text.ts'
 import { apacheEffectText } from './apache-text.ts'
-import { isBlind, isUntested } from '../../tools/compare/arm.ts'
-import { commandsForApache, nextComparison, settlingCommand } from './next-comparison.ts'
+import { isUntested } from '../../tools/compare/arm.ts'
+import { commandForApache, nextComparison, settlingCommand } from './next-comparison.ts'
 import type {
   ArmComparison,
   ComparedArm,
@@ -81,6 +81,8 @@ import { gapList, gapWarnings } from '../config/gap-text.ts'
 import { sideValue } from './side-gaps.ts'
 import { commonProfilesText } from '../../plan/profiles/profile-names.ts'
 import { runWarnings } from './run-warnings.ts'
+import { spikeRows } from './spike-text.ts'
+import { CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
 
 const COLUMNS_MAX = 80
 const COST_ROWS_MAX = 2
@@ -88,7 +90,7 @@ const COST_ROWS_MAX = 2
 const MINOR_NOTES: readonly CompareNote['kind'][] = ['drift', 'snapshots', 'unsteady', 'errors', 'too-few-pairs']
 
 /** These say what the trials cannot show, so they stand above the figures. */
-const LEADING_NOTES: readonly CompareNote['kind'][] = ['no-snapshots', 'small-tree']
+const LEADING_NOTES: readonly CompareNote['kind'][] = ['no-snapshots', 'small-tree', 'unreached-limit']
 
 type Named = Pick<ComparedArm, 'label' | 'name'>
 type DifferingArm = Pick<ArmComparison, 'arm' | 'differences' | 'unheeded' | 'gaps'>
@@ -97,7 +99,8 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
   const { arms, comparisons, notes, environment, sweep } = result
   if (sweep?.kind === 'curve') return sweepDocument({ ...result, sweep })
   const leading = leadingComparison(result)
-  const settling = settlingCommand(result)
+  const onApache = commandForApache(result)
+  const settling = onApache === null ? settlingCommand(result) : null
   const details = detailsOf(isVerbose)
   return [
     {
@@ -129,11 +132,12 @@ export function compareDocument(result: CompareResult, isVerbose = false): Docum
     outageNote(result),
     isCalculated(result) ? details(costsTable(result)) : costsTable(result),
     copyPart(result, isVerbose),
+    inDepth(onApache === null ? null : titled('Measure on Apache ZooKeeper', commands(onApache))),
     inDepth(settling === null ? null : titled('For a verdict', commands(settling))),
     section(
       'Evidence',
       comparisons.map((comparison) => [
-        comparison.calculated ? details(differences(arms, comparison)) : differences(arms, comparison),
+        comparison.calculated ? details(differences(arms, comparison, true)) : differences(arms, comparison, true),
         details(ratioChart(result, comparison), stageChanges(result, comparison)),
       ]),
       securityCostsTable(result, arms),
@@ -253,7 +257,6 @@ function outcome(result: CompareResult, comparison: ArmComparison, isVerbose: bo
     ]
   }
   return [
-    isBlind(comparison) ? commandsForApache(result) : null,
     list(limitLines(result, comparison)),
     calculated,
     tiles(comparisonTiles(result, comparison), null),
@@ -286,6 +289,7 @@ function outcome(result: CompareResult, comparison: ArmComparison, isVerbose: bo
             intervalText(each),
             figures.includes(each) && !isUntested(comparison) ? figureVerdict(each) : '-',
           ],
+          ...(each.metric === CYCLE_TAIL ? spikeRows(result, comparison) : []),
           ...(each === measured.at(-1) ? pauseRows(result, comparison) : []),
         ]),
       ),
@@ -400,7 +404,12 @@ function pairRatios(
   })
 }
 
-function differences(arms: readonly Named[], { arm, differences: all, unheeded, gaps = [] }: DifferingArm): Document {
+/** @param hasAnswer the answer above has said where Apache ZooKeeper differs */
+function differences(
+  arms: readonly Named[],
+  { arm, differences: all, unheeded, gaps = [] }: DifferingArm,
+  hasAnswer = false,
+): Document {
   const base = armName(arms, arms[0]?.label ?? '')
   const name = armName(arms, arm)
   const listed = [...all, ...unheeded].map(({ key }) => key)
@@ -410,7 +419,9 @@ function differences(arms: readonly Named[], { arm, differences: all, unheeded, 
       each.key,
       differenceValue(each.baseline, each),
       differenceValue(each.arm, each),
-      [each.effect ?? '', apacheEffectText(each)].join(' ').trim(),
+      [each.effect ?? '', hasAnswer && each.onApache?.kind === 'differs' ? '' : apacheEffectText(each)]
+        .join(' ')
+        .trim(),
     ]),
     ...untested.map((key) => [
       key,

@@ -83,6 +83,12 @@ export function betweenText({ low, high }: ComparedFigure): string {
   return `between ${changeText(low ?? 1).replace(/ %$/, '')} and ${changeText(high ?? 1)}`
 }
 
+/** The plain meaning of a narrow interval, without a capital: `no difference larger than 7 %`. */
+export function boundText({ low, high }: ComparedFigure): string {
+  const largest = Math.max(1 - (low ?? 1), (high ?? 1) - 1)
+  return `no difference larger than ${Math.ceil(Number((100 * largest).toFixed(6)))} %`
+}
+
 /** `-` without pairs. Only a change with a verdict is a number; the others have their interval. */
 export function ratioText({ ratio, verdict }: ComparedFigure): string {
   if (ratio === null) return '-'

@@ -38,7 +38,10 @@ export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | '
   const names = [armName(arms, first.arm), ...others.flatMap(({ arm }) => [armName(arms, arm), 'change'])]
   return group(
     rows.length === 0 ? null : table(['costs (measured once)', ...right(...names)], rows),
-    list([...problems, ...conditions(all, arms), ...costNotes(all, arms[0]?.plan.engine === 'builtin')], 2),
+    list(
+      [...problems, ...conditions(all, arms), ...costNotes(all, rows.length > 0 && arms[0]?.plan.engine === 'builtin')],
+      2,
+    ),
   )
 }
 

@@ -11,6 +11,9 @@ import type {
 } from '../../tools/compare/compare-result.ts'
 import { bottleneckText, marksText } from '../bench/bottleneck-text.ts'
 import { otherShareOf } from '../../harness/measure/machine/machine-finding.ts'
+import { calibratedClaim } from '../../harness/measure/calibration/throughput-claim.ts'
+import { median } from '../../base/stats/quantile.ts'
+import { HIGHER_LOAD_CAVEAT } from '../bench/load-words.ts'
 
 const OWN_HOSTS = 'Fix: --hosts, with a machine for each server.'
 const OBSTACLES: Readonly<Record<ShareObstacle, string>> = {
@@ -72,9 +75,10 @@ function waitsForHardware({ bottleneck }: ComparedArm): boolean {
 
 /** The footnotes of the table. */
 export function figureLines(
-  { arms, machineFindings = [] }: CompareResult,
+  result: CompareResult,
   { arm, figures, settingFigures = [] }: ArmComparison,
 ): readonly string[] {
+  const { arms } = result
   const measured = [...figures, ...settingFigures].filter(({ ratio }) => ratio !== null)
   const [cores] = measured.flatMap(({ basis }) => (basis !== undefined && 'cores' in basis ? basis.cores : []))
   const marks = marksText(measured.map(({ mark }) => mark))
@@ -85,7 +89,7 @@ export function figureLines(
   const hasSharedLatency = isOtherSize && plans[0]?.hosts === undefined && measured.some(({ unit }) => unit === 'us')
   return [
     cores === undefined
-      ? loadLines(sides, measured, otherShareOf({ machineFindings }) !== null)
+      ? loadLines({ ...result, arms: sides }, measured)
       : `Only the ratio of the throughputs is meaningful: each server was limited to ${coresText(cores)}, with ${openRequestsText(sides)} of ${counted(plans[0]?.workload.sessions ?? 0, 'session')} in all.`,
     stalled === undefined
       ? []
@@ -97,24 +101,25 @@ export function figureLines(
   ].flat()
 }
 
-function loadLines(
-  sides: readonly ComparedArm[],
-  figures: readonly ComparedFigure[],
-  isCrowded: boolean,
-): readonly string[] {
+function loadLines(sides: CompareResult, figures: readonly ComparedFigure[]): readonly string[] {
   const throughput = figures.find(({ basis }) => basis !== undefined)
-  return throughput === undefined ? [] : [fullLoadSentence(sides, throughput.lowerBounds !== undefined, isCrowded)]
+  return throughput === undefined ? [] : [fullLoadSentence(sides, throughput.lowerBounds !== undefined)]
 }
 
-/** Only a plateau that each side has reached makes the throughput a capacity. @param isLimited by the load generator, or by shares of CPU */
-export function fullLoadSentence(sides: readonly ComparedArm[], isLimited: boolean, isCrowded: boolean): string {
-  if (isCrowded) return `The throughput is a lower bound, with ${openRequestsText(sides)}.`
-  const isCapacity =
-    !isLimited &&
-    sides.every(
-      ({ calibration, plan }) => calibration?.end === 'plateau' && calibration.inFlight <= levelOf(plan).inFlight,
+/** The throughput is a capacity only if it is one for each side, by the rule of `bench`. @param isLimited by the load generator, or by shares of CPU */
+export function fullLoadSentence(result: CompareResult, isLimited: boolean): string {
+  const { arms, trials } = result
+  if (otherShareOf(result) !== null) return `The throughput is a lower bound, with ${openRequestsText(arms)}.`
+  const hasCapacity = ({ label, calibration, plan }: ComparedArm): boolean => {
+    const rates = trials.flatMap(({ arm, block, metrics }) =>
+      arm === label && block > 0 ? (metrics['all.opsPerSecond'] ?? []) : [],
     )
-  return `The throughput is ${isCapacity ? 'the capacity, ' : ''}measured with ${openRequestsText(sides)}.`
+    if (calibration === undefined || calibration.inFlight > levelOf(plan).inFlight || rates.length === 0) return false
+    return calibratedClaim(calibration, openRequestsOf(plan), median(rates)) !== 'at-least'
+  }
+  return !isLimited && arms.every(hasCapacity)
+    ? `The throughput is the capacity, measured with ${openRequestsText(arms)}.`
+    : `The throughput is measured with ${openRequestsText(arms)}. ${HIGHER_LOAD_CAVEAT}`
 }
 
 function openRequestsText(sides: readonly ComparedArm[]): string {

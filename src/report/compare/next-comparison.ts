@@ -1,9 +1,7 @@
 /** The command to run after a comparison. */
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { commandLine, type Flags } from '../../base/text/command-line.ts'
-import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
-import { releaseText } from '../../config/catalogue/release.ts'
-import { isUntested } from '../../tools/compare/arm.ts'
+import { isUntested, isBlind, settingsOnlyApacheHas, type ArmDifference } from '../../tools/compare/arm.ts'
 import { benchCommand, connectFlags, ON_APACHE } from '../../plan/profiles/command-flags.ts'
 import { runsOnApache } from '../../plan/model/plan-traits.ts'
 import { hasCostlySnapshots } from '../../plan/model/planned-cycle.ts'
@@ -15,7 +13,7 @@ import {
 import { findCost } from '../../harness/measure/result/metric.ts'
 import type { ArmComparison, ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import { blocksMs, isOutOfReach } from '../../tools/compare/compare-length.ts'
-import { commandAfter, commands, titled, type Document } from '../document/document.ts'
+import { commandAfter, type Document } from '../document/document.ts'
 import { compareCommand, repeatedComparison } from './compare-command.ts'
 import { excludesNoChange, hasSmallEffect, shownFigures } from './compare-figures.ts'
 import { saysNothing } from './method-text.ts'
@@ -24,6 +22,8 @@ import { isDanger, needsAttention } from '../../advice/lint/harm.ts'
 import { mainClause, needsNoVerdict } from './calculated-text.ts'
 import { CALCULATED_KEYS } from '../../advice/explain/operator-effects.ts'
 import { isOfSpeed } from '../../tools/compare/compared-metric.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
+import { apacheStep } from '../bench/apache-step.ts'
 
 /** An early end needs stronger evidence than a verdict at the limit, and the number of pairs is an estimate. */
 const PAIRS_MARGIN = 2
@@ -60,6 +60,7 @@ export function nextComparison(result: CompareResult, hasApache: boolean): Docum
   const isCalculated = ({ figures }: ArmComparison): boolean => figures.some((each) => each.sharedSnapshots)
   if (comparisons.every((each) => needsNoVerdict(result, each))) return rolloutStep(result)
   if (!canMove(result) && comparisons.every(isCalculated)) return rolloutStep(result)
+  if (canMove(result) && comparisons.some(isBlind)) return stepToApache(result, {}, hasApache)
   if (comparisons.every((each) => isUntested(each) || isDecidedByErrors(result, each))) return null
   // More pairs would take hours, and could only find noise.
   const areEqual = comparisons.every(({ differences }) => differences.length === 0)
@@ -76,13 +77,29 @@ export function nextComparison(result: CompareResult, hasApache: boolean): Docum
   )
   const rollout = isDecidedByTrade(result) ? rolloutStep(result) : null
   if (rollout !== null) return rollout
+  if (canMove(result) && comparisons.some(mayDifferOnApache)) return stepToApache(result, {}, hasApache)
   const settling = settlingCommand(result)
   if (settling !== null) return commandAfter('Next, for a verdict:', settling)
   if (comparisons.every(({ calculated }) => calculated?.isSpeedNeutral)) return rolloutStep(result)
   if (!canMove(result)) return null
-  const onApache = compareCommand(result, { ...ON_APACHE, '--until-conclusive': isOpen || design.untilConclusive })
-  const where = result.environment?.platform.startsWith('win32') === true ? ' in WSL' : ''
-  return commandAfter(hasApache ? 'Next:' : `Next, after installing Apache ZooKeeper${where}:`, onApache)
+  return stepToApache(result, { '--until-conclusive': isOpen || design.untilConclusive }, hasApache)
+}
+
+function stepToApache(result: CompareResult, changes: Flags, hasApache: boolean): Document {
+  const lead = result.environment?.platform.startsWith('win32') === true ? 'Next, in WSL' : 'Next'
+  return apacheStep(lead, compareCommand(result, { ...ON_APACHE, ...changes }), hasApache)
+}
+
+/** More time on the built-in engine cannot answer such a comparison. */
+function mayDifferOnApache(comparison: ArmComparison): boolean {
+  const isInDoubt = ({ key, onApache }: ArmDifference): boolean =>
+    onApache?.kind === 'differs' || (onApache?.kind === 'unknown' && findKnob(key)?.isSpeedNeutral !== true)
+  return comparison.differences.some(isInDoubt) || settingsOnlyApacheHas(comparison).length > 0
+}
+
+/** The same for a page, which does not know what its reader has installed. Null if the built-in engine can answer. */
+export function commandForApache(result: CompareResult): string | null {
+  return canMove(result) && result.comparisons.some(mayDifferOnApache) ? compareCommand(result, ON_APACHE) : null
 }
 
 /** The files differ in calculated effects alone, and the usual pairs show no sign of another speed. */
@@ -105,13 +122,6 @@ function rolloutStep({ arms, comparisons: [only, ...others] }: CompareResult): D
   return only?.calculated?.addedFindings.some(needsAttention)
     ? commandAfter('Next, to see the fix:', commandLine('zktune lint', files.slice(1)))
     : commandAfter('Next, to plan the rollout:', commandLine('zktune diff', files))
-}
-
-/** The commands that measure settings which the built-in engine ignores. */
-export function commandsForApache(result: CompareResult): Document {
-  const install = `zktune install ${releaseText(RELEASE_DEFAULT)}`
-  const onApache = compareCommand(result, { '--engine': 'apache' })
-  return titled('Measure on Apache ZooKeeper, which needs Java:', commands(install, onApache))
 }
 
 function isWorthPairs(figure: ComparedFigure): boolean {

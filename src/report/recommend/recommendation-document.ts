@@ -26,7 +26,6 @@ export function recommendationDocument(recommendation: Recommendation, output: R
     changed,
     rollout: rollout === null ? '' : rolloutLine(rollout),
     next: isPage ? steps.forPage : [steps.first, steps.pointer],
-    onApache: next.onApache,
   }
   return documentOf(recommendation, isPage, screen, { ...output, ...next, steps: steps.forPage })
 }
@@ -59,7 +58,6 @@ export function savedRecommendationDocument(
     rollout: null,
     destination: null,
     accept,
-    onApache: null,
     steps,
   })
 }

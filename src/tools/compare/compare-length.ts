@@ -72,7 +72,10 @@ export function endsEarly(
   return blocks >= length.pairs && !open.some(looksWorse)
 }
 
-/** Whether a metric lacks only a pair or two for a verdict on a difference, or shows one that the remaining pairs would confirm. */
+/**
+ * Whether a metric lacks only a pair or two for a verdict on a difference, or shows one that the remaining pairs would confirm. The first
+ * metric gets these pairs also for a verdict on a small difference, or on none.
+ */
 export function wantsSettlingPair(
   length: CompareLength,
   blocks: number,
@@ -86,7 +89,14 @@ export function wantsSettlingPair(
     const showsDifference = interval !== null && (interval.low > 1 || interval.high < 1)
     return showsDifference || (isSecondary !== true && morePairs <= SETTLING_PAIRS_MAX)
   }
-  return arms.flat().some((metric) => isOpen(metric, blocks) && isNear(metric) && !isSmall(metric, minEffect))
+  const isAlmostDecided = (metric: JudgedMetric | undefined): boolean =>
+    metric !== undefined &&
+    isOpen(metric, blocks) &&
+    (metric.morePairs ?? Infinity) <= Math.min(left, SETTLING_PAIRS_MAX)
+  return (
+    arms.some(([first]) => isAlmostDecided(first)) ||
+    arms.flat().some((metric) => isOpen(metric, blocks) && isNear(metric) && !isSmall(metric, minEffect))
+  )
 }
 
 /**
@@ -125,18 +135,21 @@ function isFutile(
 
 /**
  * Whether further pairs need the fixed rate, which takes half of their time. Beside an estimate for other machines, the latency of this
- * one is not worth them.
+ * one is not worth them. Beside a different throughput, it is enough to know that a latency changes little.
  */
 export function needsLatency(
   length: CompareLength,
   blocks: number,
   latencies: readonly JudgedMetric[],
   aim: Aim,
+  throughputs: readonly JudgedMetric[] = [],
 ): boolean {
   if (length.kind !== 'decided' || blocks < THRESHOLDS.pairs.verdict) return true
+  const differs = throughputs.some(({ interval }) => interval !== null && (interval.low > 1 || interval.high < 1))
+  const wanted = latencies.filter((each) => !(differs && isSmall(each, aim.minEffect)))
   const isInReach = (each: JudgedMetric): boolean =>
     isOpen(each, blocks) && (each.morePairs ?? 0) <= length.pairs - blocks
-  return !aim.isFirstNeeded && (latencies.some(isInReach) || wantsSettlingPair(length, blocks, [latencies], aim))
+  return !aim.isFirstNeeded && (wanted.some(isInReach) || wantsSettlingPair(length, blocks, [wanted], aim))
 }
 
 /** The time that the blocks of these trials took. */

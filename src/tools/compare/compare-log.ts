@@ -14,6 +14,7 @@ import { usualBottleneck } from './figure-basis.ts'
 import { JvmUse } from './jvm-use.ts'
 import { differInSecurity, SecurityCostSamples } from './security-costs.ts'
 import { sweepResultOf } from './sweep/sweep-points.ts'
+import { unreachedLimitNotes } from './unreached-limits.ts'
 
 interface RunFacts {
   readonly startedAt: string
@@ -92,6 +93,7 @@ export class CompareLog {
     const comparisons = judgeArms(this.compared, this.#trials, this.#method.basis)
     const rate = this.#method.rate ?? statedRate(arms)
     const pairs = Math.max(0, ...this.#trials.map(({ block }) => block))
+    const comparedArms = arms.map((arm) => this.#comparedArm(arm))
     const copy = leadingCopy(this.#copies)
     const firstLook = length.kind === 'pairs' ? pairs : Math.min(pairs, THRESHOLDS.pairs.verdict)
     return {
@@ -116,7 +118,7 @@ export class CompareLog {
         ...(settingMetrics.length > 0 && { settingMetrics }),
         ...(arms[0]?.plan.engine === 'apache' ? { jvms: this.#jvmUse.areReused ? 'warm' : 'new' } : {}),
       },
-      arms: arms.map((arm) => this.#comparedArm(arm)),
+      arms: comparedArms,
       comparisons,
       ...(sweep && {
         sweep: sweepResultOf(sweep, this.compared, this.#trials, this.#method.basis.kind === 'cpu-shares'),
@@ -128,6 +130,7 @@ export class CompareLog {
           ? []
           : [{ kind: 'lost-host', text: `The comparison ended early. ${run.lostHost}` } as const]),
         ...compareNotes(arms, metrics, this.#trials, pairs),
+        ...unreachedLimitNotes(comparedArms, this.#trials),
         ...voidNotes(this.#voided),
         ...this.#jvmUse.notes(arms, run.jvmProblems, this.#request.keepsEnsembles === true),
       ],

@@ -207,6 +207,7 @@ type NoteKind =
   | 'snapshots'
   | 'no-snapshots'
   | 'small-tree'
+  | 'unreached-limit'
   | 'client-limited'
   | 'unsteady'
   | 'errors'

@@ -83,6 +83,7 @@ export function nextLook(request: CompareRequest & Compared, { trials, blocks, p
         blocks,
         all.filter(({ unit }) => unit === 'us'),
         aim,
+        all.filter(({ unit }) => unit === 'ops/s'),
       ))
   // Further pairs cannot decide a latency that they leave out, or give meaning to the throughput on shared cores.
   const isThroughputVoid = method.basis.kind === 'shared-cores' && length.kind === 'decided'

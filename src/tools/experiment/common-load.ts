@@ -2,9 +2,13 @@
 import { atLevel, needsCalibration } from '../../plan/workload/full-load.ts'
 import type { LoadLevel, RunPlan } from '../../plan/model/plan.ts'
 import { searchLimitsOf } from '../../harness/measure/calibration/calibrate.ts'
+import { differingLimits } from '../../harness/measure/bottleneck/request-limits.ts'
+import { SLICEABLE_WAIT_MS } from '../../harness/trial/slice-fit.ts'
 
 /** Throttled servers answer a longer queue in bursts, and their pairs then vary by up to a third. */
 const THROTTLED_WAIT_MS = 100
+/** A load that only just reaches a limit shows little of its effect. */
+const LIMIT_MARGIN = 2
 
 /**
  * A side gets less than the common load only if that could fill its heap or expire its sessions.
@@ -27,4 +31,19 @@ export function atCommonLoad(
   let { inFlight } = common
   while (inFlight > start.inFlight && inFlight > bearable) inFlight = Math.ceil(inFlight / 2)
   return atLevel(plan, { ...common, inFlight: Math.max(start.inFlight, inFlight) })
+}
+
+/**
+ * Raises the load until it reaches the limits in which the plans differ, as far as the queues stay short enough for slices.
+ *
+ * @param opsPerSecond the expected throughput of the slowest side
+ */
+export function reachingLimits(level: LoadLevel, plans: readonly RunPlan[], opsPerSecond: number): LoadLevel {
+  const sessions = Math.min(...plans.map(({ workload }) => workload.sessions))
+  const most = (SLICEABLE_WAIT_MS * opsPerSecond) / 1_000 / sessions
+  const raised = differingLimits(plans)
+    .map(({ openRequests }) => Math.ceil(openRequests / sessions))
+    .filter((needed) => needed > level.inFlight)
+    .flatMap((needed) => [LIMIT_MARGIN * needed, needed].find((inFlight) => inFlight <= most) ?? [])
+  return { ...level, inFlight: Math.max(level.inFlight, ...raised) }
 }

@@ -11,7 +11,7 @@ import type { MeasuredTrial, TrialOptions } from '../../harness/trial/trial.ts'
 import { levelOf, needsCalibration, openRequestsOf } from '../../plan/workload/full-load.ts'
 import { commonLevel } from '../../harness/measure/calibration/plateau-search.ts'
 import { throughputClaim } from '../../harness/measure/calibration/throughput-claim.ts'
-import { atCommonLoad } from './common-load.ts'
+import { atCommonLoad, reachingLimits } from './common-load.ts'
 import { markOf, type MeasuredMetric, type MeasuredSigns, type TrialSigns } from './trial-signs.ts'
 import { commonRate, LIGHT_FOR_ALL, lowerRate, rateMs, type CommonRate } from './common-rate.ts'
 import {
@@ -44,8 +44,11 @@ export interface PlannedTrial {
   readonly options: Pick<TrialOptions, 'lengthShare' | 'pacing' | 'probesDisks' | 'costs'>
 }
 
-/** Shares of the usual duration. The calibration need not be precise, and slices cancel most of the noise. The threads of Apache vary more. */
-const LENGTH = { pilot: 0.5, pilotWithRate: 0.6, sliced: 0.4, throttled: 0.65, slicedApache: 0.83 }
+/**
+ * Shares of the usual duration. Slices cancel the drift of the machine. But new servers gain speed during their first two seconds of
+ * load, and a shorter trial has a snapshot only by chance.
+ */
+const LENGTH = { pilot: 0.5, pilotWithRate: 0.6, sliced: 0.83, throttled: 0.65 }
 /** The time in which a built-in server compiles most of its code, on one core. Under a share, the rest takes more of a trial. */
 const WARMUP_MS_PER_SERVER = { free: 850, throttled: 1_200 }
 /** In slices, this time at the common rate gives a median within a few percent. */
@@ -243,7 +246,8 @@ export class PairMethod {
       (pilot) => (pilot.trial.metrics['all.opsPerSecond'] ?? 0) / this.#slowdownOf(pilot),
     )
     const level = commonLevel(this.#pilots.flatMap(({ trial }) => trial.result.calibration ?? []))
-    return atCommonLoad(plan, level, Math.min(...speeds), isThrottled)
+    const slowest = Math.min(...this.#pilots.map(({ trial }) => trial.metrics['all.opsPerSecond'] ?? 0))
+    return atCommonLoad(plan, level && reachingLimits(level, this.#plans, slowest), Math.min(...speeds), isThrottled)
   }
 
   #slowdownOf({ trial }: Pilot): number {
@@ -256,9 +260,9 @@ export class PairMethod {
     const { basis, rate, sliceMs } = this
     const slices = turn === null || sliceMs === null ? null : { turn, lengthMs: sliceMs }
     const isShorter = slices !== null && rate !== null && originOf(plan, 'durationMs').kind === 'default'
-    const sliced = basis.kind === 'cpu-shares' ? LENGTH.throttled : LENGTH.sliced
+    const sliced = basis.kind === 'cpu-shares' && plan.engine !== 'apache' ? LENGTH.throttled : LENGTH.sliced
     const least = Math.min(1, (SLICES_MIN * (sliceMs ?? 0)) / (plan.durationMs / 2))
-    const shorter = Math.max(least, plan.engine === 'apache' ? LENGTH.slicedApache : sliced)
+    const shorter = Math.max(least, sliced)
     const closed: RunPlan = { ...plan, load: { kind: 'closed' }, durationMs: plan.durationMs / 2 }
     const loaded = rate === null ? plan : atRate(plan, rate.perSecond)
     return {

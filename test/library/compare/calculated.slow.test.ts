@@ -75,7 +75,7 @@ test('fits two ordinary files on one screen, and has the rest with --verbose', a
   const { result, screen, text } = await compared({}, TUNED)
   expect(screen.trimEnd().split('\n').length, screen).toBeLessThanOrEqual(38)
   expect(text).toMatch(
-    /^With new.cfg, the change in throughput .*\. new.cfg purges .* But it tolerates only shorter pauses.* Differences .* median .* Next/,
+    /^No difference larger than \d+ % in throughput: with new.cfg, the change .*\. new.cfg purges .* But it tolerates only shorter pauses.* Differences .* median .* Next/,
   )
   expect([screen, compareText(result, STYLE, false, true)].map((each) => each.includes('x tickTime'))).toEqual([
     false,
@@ -101,7 +101,10 @@ test.each<[Values, Values, RegExp]>([
   [{}, { '4lw.commands.whitelist': 'ruok,mntr' }, /^new.cfg [^:]*4lw.commands.whitelist/],
 ])('follows the speed of the change from %j to %j with %s', async (before, after, effect) => {
   const { text } = await compared(before, after)
-  const [speed = ''] = /^(Speed is not compared|With new.cfg, the change in throughput).*?\. /.exec(text) ?? []
+  const [speed = ''] =
+    /^(Speed is not compared|No difference larger than \d+ % in throughput).*?\. (On Apache ZooKeeper.*?\. )*/.exec(
+      text,
+    ) ?? []
   expect(speed).not.toBe('')
   expect(text.slice(speed.length)).toMatch(effect)
 })

@@ -39,6 +39,17 @@ test('a settled loss does not end the comparison one pair before another verdict
   expect(endsEarly(DECIDED, 4, [[judged([0.1, 0.11, 0.09, 0.1]), near]])).toBe(false)
 })
 
+test.each([
+  [2, false],
+  [20, true],
+])(
+  'a small difference that needs %i more pairs for a verdict ends the comparison after five: %s',
+  (morePairs, ends) => {
+    const small = { ...judged([1.02, 1.05, 0.99, 1.04, 1.01]), verdict: 'inconclusive' as const, morePairs }
+    expect(endsEarly(DECIDED, 5, [[small]])).toBe(ends)
+  },
+)
+
 test('a secondary metric that needs many more pairs does not prolong a comparison', () => {
   const gain = judged([10, 11, 9])
   const noisy = judged([3, 0.5, 1.2])

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
 import { exitCodeOf } from '../../../src/cli/compare/compare-command.ts'
 import { openRequestsOf } from '../../../src/plan/workload/full-load.ts'
 import type { RunPlan } from '../../../src/plan/model/plan.ts'
@@ -7,7 +8,9 @@ import { answerOf } from '../../../src/report/compare/compare-answer.ts'
 import { atCommonLoad } from '../../../src/tools/experiment/common-load.ts'
 import { THROUGHPUT } from '../../harness/trial/simulated-trial.ts'
 import { armsOf, simulate } from './simulated-machine.ts'
+import { folderWith } from '../doctor/diagnosis-of.ts'
 
+const ENSEMBLE = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/srv/zk\nclientPort=2181\n${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`
 const SIDES = ['durable', 'batched-sync']
 const behave = ({ profiles }: RunPlan) => ({ plateau: profiles.storage === 'durable' ? 64 : 256 })
 
@@ -31,6 +34,37 @@ test.each([
   { workload: 'fill' },
 ] as const)('%o states the load', (flags) => {
   expect(armsOf(SIDES, flags).map(({ plan }) => plan.fullLoad)).toEqual([undefined, undefined])
+})
+
+test('a throughput far below that of the calibration is called no capacity', async () => {
+  const { text } = await simulate(SIDES, { behave: () => ({ plateau: 64, calibratedFactor: 1.4 }) })
+  expect(text).toContain(
+    'measured with 1,024 requests in flight. A limit that acts only at a higher load would not show.',
+  )
+})
+
+describe('files that differ in a limit', () => {
+  const filesWith = (...lines: readonly string[]): readonly string[] =>
+    ['', ...lines].map((line) => join(folderWith({ 'zoo.cfg': `${ENSEMBLE}${line}\n` }), 'zoo.cfg'))
+  const behave = () => ({ plateau: 16 })
+
+  test('get a load that reaches it, although both calibrations end below it', async () => {
+    const { calls, text } = await simulate(filesWith('globalOutstandingLimit=10000'), { behave })
+    expect(Math.min(...calls.slice(2).map(({ plan }) => openRequestsOf(plan)))).toBeGreaterThan(3 * 500)
+    expect(text).not.toContain('did not reach')
+  })
+
+  test.each([
+    [
+      'globalOutstandingLimit=10000',
+      { inFlight: '16' },
+      /limit globalOutstandingLimit, .* had 256 .* Fix: --in-flight 141\./,
+    ],
+    ['request_throttle_max_requests=50000', {}, /did not reach the limit request_throttle_max_requests/],
+    ['maxBatchSize=5000', {}, /did not reach the limit maxBatchSize/],
+  ])('say so if the load does not reach %s', async (line, flags, warning) => {
+    expect((await simulate(filesWith(line), { behave, flags })).text).toMatch(warning)
+  })
 })
 
 test('a stated load is called no capacity', async () => {

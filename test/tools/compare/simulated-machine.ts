@@ -27,6 +27,8 @@ interface Behaviour {
   readonly generatorShare?: number
   /** The requests of a session at which a calibration finds the plateau. */
   readonly plateau?: number
+  /** The throughput in the steps of a calibration, as a multiple of that in the trials. */
+  readonly calibratedFactor?: number
 }
 
 interface Scenario {
@@ -140,7 +142,12 @@ function trialOf(plan: RunPlan, { pacing, costs = [] }: TrialOptions, behaviour:
           inFlight: behaviour.plateau ?? plan.workload.inFlight,
           generators: 1,
           end: 'plateau',
-          steps: [],
+          steps: [1, 4].map((factor) => ({
+            openRequests: factor * plan.workload.sessions * (behaviour.plateau ?? plan.workload.inFlight),
+            opsPerSecond: rate * (behaviour.calibratedFactor ?? 1),
+            p50Us: null,
+            errors: 0,
+          })),
         },
       }),
       bottleneck: { cause, setting: null, evidence: 'as planted', phase: null },

@@ -12,7 +12,7 @@ test.each([
 )
 
 test('compare finds a loss of a tenth in many runs, despite a noise of 12 %', async () => {
-  expect((await tally(300, comparison('decided', 0.12, 0, 0.9))).verdicts).toBeGreaterThanOrEqual(0.4)
+  expect((await tally(600, comparison('decided', 0.12, 0, 0.9))).verdicts).toBeGreaterThanOrEqual(0.4)
 })
 
 test('equal ensembles that keep running rarely get a verdict, despite a steady difference of 10 %', async () =>

@@ -2,11 +2,14 @@
 import { percent, rounded } from '../../../base/text/numbers.ts'
 import type { BenchResult, Bottleneck, BootResult } from '../result/bench-result.ts'
 import { busyCores, busyProcess, collections, cpuLimit, plannedLimit, snapshots } from './busy-resources.ts'
-import { limitingSetting } from './limiting-setting.ts'
+import { limitingSetting, reachedLimits } from './limiting-setting.ts'
 import { msText, signsOf, type Finding, type Signs } from './signs.ts'
 import { longestWait } from './write-waits.ts'
+import { REQUEST_LIMITS, type RequestLimit } from './request-limits.ts'
 
 type Run = Pick<BenchResult, 'plan' | 'disk' | 'hosts'>
+
+type RunFinding = Finding & { readonly limits?: readonly RequestLimit[] }
 
 /** Share of a fixed rate that counts as reached. */
 const REACHED = 0.95
@@ -30,10 +33,13 @@ export function bottleneckOf(result: Run & Pick<BenchResult, 'headline' | 'boots
     setting = null,
     evidence,
   } = most ?? unclear(causes === '' ? 'nothing was measured' : `the runs disagree: ${causes}`)
-  return { cause, setting, evidence, phase }
+  const reached = REQUEST_LIMITS.filter(
+    (key) => key !== setting && 2 * found.filter(({ limits }) => limits?.includes(key)).length > found.length,
+  )
+  return { cause, setting, evidence, phase, ...(reached.length > 0 && { reachedLimits: reached }) }
 }
 
-function findingIn(run: Run, boot: BootResult, name: string | null): Finding | null {
+function findingIn(run: Run, boot: BootResult, name: string | null): RunFinding | null {
   const phase = boot.phases.find((each) => each.name === name)
   if (phase?.use === undefined) return null
   const errors = Object.entries(phase.errors).reduce(
@@ -51,7 +57,7 @@ function findingIn(run: Run, boot: BootResult, name: string | null): Finding | n
     }
   }
   if (signs.events.some(({ kind }) => kind === 'election')) return unclear('a leader election interrupted the load')
-  return findingOf(signs)
+  return { ...findingOf(signs), limits: reachedLimits(signs).map(({ setting }) => setting) }
 }
 
 /** GC, snapshots and settings come first, because they also keep cores and disks busy. */

@@ -15,10 +15,14 @@ import type {
 } from '../result/bench-result.ts'
 import type { MachineUse, PhaseUse, ServerPhaseUse } from '../run/phase-use.ts'
 import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import type { RequestLimit } from './request-limits.ts'
+
+/** The settings that a run can name as its bottleneck. */
+export type LimitingSetting = RequestLimit | 'flushDelay'
 
 export interface Finding {
   readonly cause: BottleneckCause
-  readonly setting?: string
+  readonly setting?: LimitingSetting
   readonly evidence: string
 }
 

@@ -12,6 +12,7 @@ import { shortestTimeoutMs } from '../run/timeouts.ts'
 import { nextStep, type Calibration, type MeasuredStep, type SearchLimits } from './plateau-search.ts'
 import { busiestShare } from '../generators/client-limit.ts'
 import { heapOf } from '../../../plan/model/heap.ts'
+import { requestsToReach } from '../bottleneck/request-limits.ts'
 
 const STEP = { shareOfDuration: 0.035, minMs: 400, maxMs: 2_000 }
 /** A shorter step would mostly measure how its queue fills and drains. */
@@ -22,10 +23,8 @@ const OPEN_BYTES = { max: 32 * MIB, shareOfHeap: 1 / 32, perRequest: 500 }
 const WAIT_OF_TIMEOUT = 0.1
 /** The share of the intervals of a step that may have no reply. */
 const EMPTY_MAX = 0.25
-/** A search that follows noise ends at queues that are too long for slices. */
-const NOISE = { usual: 0.05, ofShortest: 0.2 }
 /** The expected time, in steps. */
-const USUAL_STEPS = { usual: 11, ofShortest: 8 }
+const USUAL_STEPS = { usual: 11, ofShortest: 9 }
 /** New servers gain speed until after their first snapshot. So a repeated step has this length, while the time allows it. */
 const LONG_STEP = 2.8
 
@@ -99,8 +98,7 @@ export function searchLimitsOf(plan: RunPlan): SearchLimits {
     start: levelOf(plan),
     openRequestsMax: bytes / (values * meanBytes(shape.valueSizes) + OPEN_BYTES.perRequest),
     waitMaxMs: WAIT_OF_TIMEOUT * shortestTimeoutMs(plan),
-    noise: NOISE[kindOf(plan)],
-    repeatsTop: hasLongSteps(plan),
+    throttledFrom: requestsToReach(plan, 'globalOutstandingLimit'),
   }
 }
 
@@ -108,7 +106,7 @@ export function hasLongSteps(plan: Pick<RunPlan, 'durationMs'>): boolean {
   return stepMsOf(plan) > STEP.minMs
 }
 
-function kindOf(plan: Pick<RunPlan, 'durationMs'>): keyof typeof NOISE {
+function kindOf(plan: Pick<RunPlan, 'durationMs'>): keyof typeof USUAL_STEPS {
   return hasLongSteps(plan) ? 'usual' : 'ofShortest'
 }
 

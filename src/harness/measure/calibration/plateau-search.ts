@@ -1,8 +1,8 @@
 /**
  * Finds the smallest load at which the throughput stops growing. Busy cores are no sign of that: longer queues give larger batches, which
- * cost less for each request. This file only decides: measured steps go in, and the next one comes out.
+ * cost less for each request. Every command uses this rule, whatever the length of its steps. This file only decides: measured steps go in, and the next one comes out.
  */
-import { mean } from 'simple-statistics'
+import { mean, median } from 'simple-statistics'
 import type { LoadLevel } from '../../../plan/model/plan.ts'
 
 export interface MeasuredStep extends LoadLevel {
@@ -24,10 +24,8 @@ export interface SearchLimits {
   readonly openRequestsMax: number
   /** The longest mean latency that a step may risk. */
   readonly waitMaxMs: number
-  /** A step that lacks only this share of the best throughput is on the plateau. */
-  readonly noise: number
-  /** The highest load also gets a second step, because its first one pays for the growth of the queues. */
-  readonly repeatsTop?: boolean
+  /** So many requests in flight keep the servers at their `globalOutstandingLimit`. Absent: unknown. */
+  readonly throttledFrom?: number
 }
 
 /** The chosen load. */
@@ -39,7 +37,7 @@ export interface Calibration extends LoadLevel {
    * - `bound`: more open requests could have filled a heap, or expired sessions
    */
   readonly end: 'plateau' | 'load-generator' | 'errors' | 'bound'
-  /** Ascending. Each is the mean of its measurements. */
+  /** Ascending. Each is the median of its measurements. */
   readonly steps: readonly CalibrationStep[]
 }
 
@@ -59,7 +57,20 @@ const NEAR_PLATEAU = 0.5
 /** The curve is flat if a lower load lacks only this share. A search that follows smaller gains follows noise. */
 const FLAT = 0.2
 /** A longer wait needs longer slices, which cancel less noise. */
-const LONG_WAIT_MS = 75
+const SHORT_WAIT_MS = 75
+/**
+ * A load is enough if it lacks only this share of the throughput of each higher load. Long queues need a larger gain, because they
+ * make a comparison slower and less precise.
+ */
+const TOLERANCES = [
+  { waitMaxMs: SHORT_WAIT_MS, share: 0.05 },
+  { waitMaxMs: 200, share: 0.1 },
+  { waitMaxMs: Infinity, share: 0.15 },
+] as const
+/** A load that reaches the limit of the servers may lack this share of the best throughput, which is within the noise of its steps. */
+const AT_LIMIT = 0.15
+/** One snapshot can halve a step. So a load gets a third step if its slower one is below this part of the faster one. */
+const STALLED = 0.8
 const FACTOR = 4
 /** A flat step can be noise, so the search always tries this multiple of the start. */
 const REACH = FACTOR ** 2
@@ -80,13 +91,14 @@ export function nextStep(measured: readonly MeasuredStep[], limits: SearchLimits
   })
   if (top === undefined) return measure(1)
   if (top.inFlight < start.inFlight) return measure(start.inFlight)
-  // One stall can halve a short step, so that alone must not lead to long queues.
-  const speedOf = (level: Level): number =>
-    limits.repeatsTop !== true && waitMsOf(FACTOR * level.inFlight) > LONG_WAIT_MS ? level.fastest : level.opsPerSecond
-  const firstWithin = (share: number): Level =>
-    levels.find((level) => level.errors === 0 && speedOf(level) >= (1 - share) * best) ?? top
-  const flatFrom = firstWithin(FLAT)
-  const enough = firstWithin(limits.noise)
+  const working = levels.filter(({ errors }) => errors === 0)
+  const toleranceOf = ({ inFlight }: Level): number =>
+    TOLERANCES.find(({ waitMaxMs }) => waitMsOf(inFlight) <= waitMaxMs)?.share ?? 0
+  const flatFrom = working.find(({ opsPerSecond }) => opsPerSecond >= (1 - FLAT) * best) ?? top
+  const enough =
+    working.find(({ opsPerSecond }) =>
+      working.every((other) => opsPerSecond >= (1 - toleranceOf(other)) * other.opsPerSecond),
+    ) ?? top
   const isClean = best > 0 && levels.every(({ errors }) => errors === 0)
   const higher = [FACTOR, FACTOR / 2]
     .map((factor) => factor * top.inFlight)
@@ -96,23 +108,31 @@ export function nextStep(measured: readonly MeasuredStep[], limits: SearchLimits
   if (isClean && !isDescending && higher !== undefined && (flatFrom === top || higher <= REACH * start.inFlight))
     return measure(higher)
   // Servers that still compile their code look like a rising curve. On the way back down, that drift cancels out.
-  const again = levels.findLast(
-    (level) =>
-      (level !== top || limits.repeatsTop === true) &&
-      level.count === 1 &&
-      level.inFlight >= start.inFlight &&
-      level.opsPerSecond >= NEAR_PLATEAU * best,
-  )
+  // The highest load gets a second step too, because its first one pays for the growth of the queues.
+  const near = levels.filter(({ inFlight, fastest }) => inFlight >= start.inFlight && fastest >= NEAR_PLATEAU * best)
+  const again =
+    near.findLast(({ count }) => count === 1) ??
+    near.findLast(({ count, slowest, fastest }) => count === 2 && slowest < STALLED * fastest)
   if (isClean && again !== undefined) return measure(again.inFlight)
+  // A plateau that begins one step below the limit of the servers can be that limit, which only the next step shows as the bottleneck.
+  const isThrottled = ({ inFlight }: Level): boolean => sessions * inFlight >= (limits.throttledFrom ?? Infinity)
+  const next = working.find(({ inFlight }) => inFlight > enough.inFlight)
+  const showsLimit =
+    next !== undefined &&
+    !isThrottled(enough) &&
+    isThrottled(next) &&
+    waitMsOf(next.inFlight) <= SHORT_WAIT_MS &&
+    next.opsPerSecond >= (1 - AT_LIMIT) * best
+  const chosen = showsLimit ? next : enough
   const hasPlateau = best > 0 && levels.some((level) => level.errors === 0 && level.inFlight > flatFrom.inFlight)
   const unfinished = isClean ? 'bound' : 'errors'
   const ofServers = hasPlateau ? 'plateau' : unfinished
   return {
     kind: 'done',
     calibration: {
-      inFlight: Math.max(start.inFlight, enough.inFlight),
+      inFlight: Math.max(start.inFlight, chosen.inFlight),
       generators,
-      end: enough.generatorShare >= GENERATOR_FULL ? 'load-generator' : ofServers,
+      end: chosen.generatorShare >= GENERATOR_FULL ? 'load-generator' : ofServers,
       steps: levels.map(({ inFlight, opsPerSecond, p50Us, errors }) => ({
         openRequests: sessions * inFlight,
         opsPerSecond,
@@ -137,7 +157,11 @@ function generatorsAfter({ generators, generatorShare, idleCores }: MeasuredStep
   return Math.max(generators, Math.min(sessions, 2 * generators, generators + Math.round(idleCores)))
 }
 
-type Level = Omit<MeasuredStep, 'generators' | 'idleCores'> & { readonly count: number; readonly fastest: number }
+type Level = Omit<MeasuredStep, 'generators' | 'idleCores'> & {
+  readonly count: number
+  readonly fastest: number
+  readonly slowest: number
+}
 
 function levelsOf(steps: readonly MeasuredStep[]): readonly Level[] {
   const depths = [...new Set(steps.map(({ inFlight }) => inFlight))].sort((one, other) => one - other)
@@ -148,7 +172,8 @@ function levelsOf(steps: readonly MeasuredStep[]): readonly Level[] {
       inFlight,
       count: own.length,
       fastest: Math.max(...own.map(({ opsPerSecond }) => opsPerSecond)),
-      opsPerSecond: mean(own.map(({ opsPerSecond }) => opsPerSecond)),
+      slowest: Math.min(...own.map(({ opsPerSecond }) => opsPerSecond)),
+      opsPerSecond: median(own.map(({ opsPerSecond }) => opsPerSecond)),
       p50Us: medians.length === 0 ? null : mean(medians),
       errors: own.reduce((sum, { errors }) => sum + errors, 0),
       generatorShare: mean(own.map(({ generatorShare }) => generatorShare)),

@@ -2,6 +2,7 @@ import { atLevel, openRequestsOf } from '../../../plan/workload/full-load.ts'
 import { CAPACITY } from '../../../plan/model/phase-name.ts'
 import type { BenchResult } from '../result/bench-result.ts'
 import { otherShareOf } from '../machine/machine-finding.ts'
+import type { Calibration } from './plateau-search.ts'
 
 /** The meaning of a throughput at full load. */
 interface ThroughputClaim {
@@ -35,14 +36,21 @@ export function throughputClaim({
   if (bottleneck?.cause === 'load-generator' || otherShareOf({ machineFindings }) !== null)
     return { kind: 'at-least', openRequests }
   if (calibration === undefined) return { kind: 'of-load', openRequests }
-  const measured = fullLoadThroughput({ phases, headline })
+  return { kind: calibratedClaim(calibration, openRequests, fullLoadThroughput({ phases, headline })), openRequests }
+}
+
+/** Judges a throughput by the steps of its calibration. @param measured in operations per second, with `openRequests` in flight */
+export function calibratedClaim(
+  calibration: Calibration,
+  openRequests: number,
+  measured: number,
+): Exclude<ThroughputClaim['kind'], 'of-load'> {
   const others = calibration.steps.filter((step) => step.openRequests !== openRequests)
   const best = Math.max(0, ...others.map(({ opsPerSecond }) => opsPerSecond))
   const hasHigherLoad = others.some((step) => step.openRequests > openRequests)
   const isRising = !hasHigherLoad && measured > LAST_RISE_MAX * best
-  if (calibration.end !== 'plateau' || isRising || best > STEP_LEAD_MAX * measured)
-    return { kind: 'at-least', openRequests }
-  return { kind: hasHigherLoad && best <= measured ? 'capacity' : 'about', openRequests }
+  if (calibration.end !== 'plateau' || isRising || best > STEP_LEAD_MAX * measured) return 'at-least'
+  return hasHigherLoad && best <= measured ? 'capacity' : 'about'
 }
 
 /** In operations per second. After several runs, this is their mean, as in the headline. */

@@ -98,6 +98,8 @@ export interface Bottleneck {
   readonly cause: BottleneckCause
   /** The key of the setting; null for other causes. */
   readonly setting: string | null
+  /** The keys of further limits that held back requests. Absent: none. */
+  readonly reachedLimits?: readonly string[]
   /** The measurements that point to the cause, as a clause. */
   readonly evidence: string
   /** The phase of the headline throughput; null: nothing was measured. */

@@ -31,7 +31,7 @@ import { capitalised, strong } from '../../document/text.ts'
 import { repeatedComparison } from '../compare-command.ts'
 import { costsTable } from '../costs-table.ts'
 import { limitLines, saysNothing } from '../method-text.ts'
-import { commandsForApache } from '../next-comparison.ts'
+import { commandForApache } from '../next-comparison.ts'
 import { sweepAnswer } from './sweep-answer.ts'
 import { sweepChart } from './sweep-chart.ts'
 import {
@@ -46,7 +46,6 @@ import {
 import { gapList, gapWarnings } from '../../config/gap-text.ts'
 import { commonProfilesText } from '../../../plan/profiles/profile-names.ts'
 import { runWarnings } from '../run-warnings.ts'
-import { otherShareOf } from '../../../harness/measure/machine/machine-finding.ts'
 
 /** These notes speak of pairs with a baseline, or the document says the same for each point. */
 const LEFT_OUT: readonly CompareNote['kind'][] = [
@@ -64,6 +63,7 @@ export function sweepDocument(result: SweptResult): Document {
   const own = notes.filter(({ kind }) => !LEFT_OUT.includes(kind))
   const isVoid = comparisons.find(({ figures }) => figures.some(saysNothing))
   const drawn = sweepChart(result)
+  const onApache = comparisons.length > 0 && comparisons.every(isBlind) ? commandForApache(result) : null
   return [
     {
       kind: 'title',
@@ -74,7 +74,7 @@ export function sweepDocument(result: SweptResult): Document {
       version: environment?.zktune,
     },
     warnings(runWarnings(result)),
-    comparisons.length > 0 && comparisons.every(isBlind) ? commandsForApache(result) : null,
+    onApache === null ? null : titled('Measure on Apache ZooKeeper:', commands(onApache)),
     sweep.axes.length === 1 && sweep.limit === undefined ? drawn : inDepth(drawn),
     sweep.axes.length === 1 ? curveTable(result) : gridTable(result),
     warnings([
@@ -224,7 +224,7 @@ function methodLines(result: SweptResult): readonly string[] {
     cores === undefined || reference === undefined
       ? []
       : `The throughput is a multiple of ${pointName(sweep, reference)}. It estimates servers with their own CPUs: each was limited to ${coresText(cores)}.`,
-    hasFullLoad ? fullLoadSentence(result.arms, isLimited, otherShareOf(result) !== null) : [],
+    hasFullLoad ? fullLoadSentence(result, isLimited) : [],
     factors.length === 0
       ? []
       : `The widest 95 % interval of any value is ${changeRange({ low: 1 / widest, high: widest }, 'too wide for so few rounds')}.`,

@@ -66,7 +66,6 @@ export interface PageParts {
   readonly rollout: WrittenPlan | null
   readonly destination: Destination | null
   readonly accept: ((name: string) => string) | null
-  readonly onApache: string | null
   /** The commands that follow the report. */
   readonly steps: Document
 }
@@ -89,7 +88,7 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
     measured && headlineGain(measured) === undefined ? paragraph(fileSpeedText(measured)) : null,
     isAboutOffers ? null : relevance,
     hasSizesFirst(recommendation) ? sizeSections(recommendation, isNew) : null,
-    measured && [pricedChoices(measured), apacheHint(measured, parts.onApache), conditionsSection(measured)],
+    measured && [pricedChoices(measured), apacheHint(measured), conditionsSection(measured)],
     running && runningSummary(recommendation, running),
     isNew ? setupBlocks(setupSteps(measuredEnsemble(measured))) : null,
     diffSection(changed),

@@ -113,6 +113,7 @@ export function publishedTrials(recommendation: MeasuredRecommendation): Recomme
     ending: savedEnding ?? endingOf(recommendation),
     ...releasedFields(recommendation),
     rows: race.rows.map((row) => ({ ...row, valueSource: sourceOfRow(row) })),
+    ...(race.bottleneck && { bottleneck: race.bottleneck }),
     ...(race.gcShare !== undefined && { gcShare: race.gcShare }),
     importance: race.importance ?? [],
     start: Object.fromEntries(race.start),

@@ -130,7 +130,7 @@ export interface RecommendDocument
     WithRules,
     ReleasedFields,
     Omit<TrialResults, 'race' | 'today' | 'savedFields' | 'targetPrices' | 'choices'>,
-    Pick<RaceResult, 'gcShare'> {
+    Pick<RaceResult, 'gcShare' | 'bottleneck'> {
   /** One for each candidate of the race. Absent before release 0.9.0. */
   readonly rows?: readonly PublishedRow[]
   /** One for each security target that can change the files; absent: none. */

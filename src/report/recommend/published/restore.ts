@@ -79,6 +79,7 @@ export function restoredTrials(result: RecommendDocument, all: readonly LoggedTr
     quick = null,
     withdrawn = [],
     gcShare,
+    bottleneck,
   } = result
   const race: RaceResult = {
     rows,
@@ -86,6 +87,7 @@ export function restoredTrials(result: RecommendDocument, all: readonly LoggedTr
     start: new Map(Object.entries(result.start)),
     startFigures: startFiguresOf(result, trials),
     startFailure: 'what' in verdict ? verdict.what : null,
+    ...(bottleneck && { bottleneck }),
     ...(gcShare !== undefined && { gcShare }),
     importance: guided === undefined && known?.search !== 'none' ? result.importance : null,
     trials,

@@ -42,6 +42,8 @@ import { changeReason } from './change-reason.ts'
 import { dangerHeadlines, dangersOf } from './dangers.ts'
 import { acceptNote, actionText, byImportance, hasMeasuredGain, sizeOf } from './main-change.ts'
 import { newServersAnswer } from './new-servers-screen.ts'
+import { bottleneckName } from '../../bench/bottleneck-text.ts'
+import { whyNoRemedy } from '../../../tools/recommend/candidates/bottleneck-remedies.ts'
 
 /** A saved result of an earlier release has none of its own. */
 export function shownOutlook(recommendation: Recommendation): Outlook {
@@ -215,6 +217,9 @@ function untriedText(recommendation: Recommendation): string {
     (wholeAdvice ?? targetPrices) !== undefined ||
     race.rows.some(({ candidate }) => needsPairs(candidate))
   if (hasTried || race.trialCount === 0 || slowAnswer(recommendation.latency) !== null) return ''
+  const { bottleneck } = race
+  if (bottleneck !== undefined && bottleneck.cause !== 'unclear' && recommendation.today === undefined)
+    return `No change was tried. The bottleneck is ${bottleneckName(bottleneck)}: ${whyNoRemedy(bottleneck)}`
   return plan.engine === 'builtin' && recommendation.today === undefined
     ? 'No change was tried: zktune knows no change to this file that could help on the built-in engine'
     : 'No change was tried'

@@ -22,22 +22,24 @@ import { isAcute } from '../../../tools/recommend/facts/recommend-facts.ts'
 import { MORE_MEMORY } from '../../../tools/sizing/memory-advice.ts'
 import { memoryShortage, moreMemoryStep } from '../../../tools/sizing/memory-shortage.ts'
 import { isRetiredOffer } from '../../../tools/recommend/facts/retired-lines.ts'
-import { ranApacheFileOnBuiltin } from '../../bench/next-command.ts'
 import { commandAfter, line, type Document } from '../../document/document.ts'
 import { checkCommand, continueCommand, rehearseCommand } from '../check-command.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { PAGE_FILE } from '../recommendation-files.ts'
 import { checklistIn, type Destination } from '../rollout-section.ts'
 import { afterRunning } from '../running-section.ts'
-import { apacheHint } from './race-table.ts'
+import { apacheStep } from '../../bench/apache-step.ts'
+import { runsOnApache } from '../../../plan/model/plan-traits.ts'
 
 export interface NextCommands {
   /** Writes the files with one more offer. */
   readonly accept: (name: string) => string
   /** Reads the same inputs. */
   readonly doctor: string
-  /** The same question with trials on Apache ZooKeeper; null if they cannot run here. */
+  /** The same question with trials on Apache ZooKeeper; null if they cannot run there. */
   readonly onApache: string | null
+  /** Apache ZooKeeper is installed on this machine. Default true. */
+  readonly hasApache?: boolean
   /** Compares the result with the servers; null without their addresses. */
   readonly afterRollout: string | null
 }
@@ -75,11 +77,23 @@ export function nextSteps(
   const step = (lead: string, command: string | null): Step | null =>
     command === null ? null : { lead, textAfter: (own) => commandAfter(own, command) }
   const doctor = step('Causes and fixes:', trouble.length === 0 ? null : next.doctor)
-  const unfinished = step('Continue:', isMeasured(recommendation) ? continueCommand(recommendation, folder) : null)
+  const measuring = running === null ? measuringCommand(recommendation, destination, next) : null
+  const onApache: Step | null =
+    measuring === null
+      ? null
+      : { lead: 'Measure:', textAfter: (own) => apacheStep(own.replace(/:$/, ''), measuring, next.hasApache ?? true) }
+  // More time on the built-in engine says no more about the user's servers, and a gain on it may not hold for them.
+  const isOfBuiltin = isMeasured(recommendation) && onApache !== null
+  const isInDoubt = isOfBuiltin && appliedGains(recommendation).length > 0
+  const unfinished = step(
+    'Continue:',
+    isMeasured(recommendation) && !isOfBuiltin ? continueCommand(recommendation, folder) : null,
+  )
   const all: readonly Step[] = [
     memoryStep(recommendation, next),
     trouble.some(isAcute) ? doctor : null,
     needsRepair ? repairStep(recommendation, next) : null,
+    isInDoubt ? onApache : null,
     step('Secure the servers:', choice?.source === 'target' ? next.accept(choice.name) : null),
     step(
       'Accept the recommended changes:',
@@ -93,7 +107,7 @@ export function nextSteps(
     step('After the rollout:', checklist && next.afterRollout),
     trouble.some(isAcute) ? null : doctor,
     unfinished,
-    step('Measure:', running === null ? measuringCommand(recommendation, destination, next) : null),
+    isInDoubt ? null : onApache,
   ].filter((each) => each !== null)
   const [first] = all
   const lacksTrials =
@@ -104,6 +118,7 @@ export function nextSteps(
       running && afterRunning(running, folder),
       writtenFile(recommendation, destination, changed?.patched.length === 0),
       first?.textAfter('Next:') ?? accept,
+      isOfBuiltin && first !== onApache ? onApache.textAfter('To measure Apache ZooKeeper:') : null,
       unfinished !== null && first !== unfinished && lacksTrials
         ? unfinished.textAfter('To test the remaining changes:')
         : null,
@@ -185,8 +200,7 @@ function measuringCommand(
 ): string | null {
   if (!isMeasured(recommendation) || onApache === null) return onApache
   const { plan, startFile, objective } = recommendation
-  if (!ranApacheFileOnBuiltin(plan) || startFile === null || config === null) return null
-  if (appliedGains(recommendation).length > 0) return checkCommand(plan, startFile, config, objective)
-  // The hint at the known gains has this command.
-  return apacheHint(recommendation, onApache) === null ? onApache : null
+  if (plan.engine !== 'builtin' || !runsOnApache(plan)) return null
+  const hasGain = startFile !== null && config !== null && appliedGains(recommendation).length > 0
+  return hasGain ? checkCommand(plan, startFile, config, objective) : onApache
 }

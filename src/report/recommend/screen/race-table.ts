@@ -15,8 +15,7 @@ import { ratioText, whyUnmeasured } from '../../../tools/recommend/race/row-text
 import type { FigureEffect, RaceRow } from '../../../tools/recommend/race/row.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import type { BeforeAndAfter } from '../../../tools/recommend/trials/worth.ts'
-import { commandAfter, paragraph, right, table, type Document } from '../../document/document.ts'
-import { code } from '../../document/text.ts'
+import { paragraph, right, table, type Document } from '../../document/document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 
 const WRITES = ['write.p50', IN_SERVER.write, 'write.mean']
@@ -193,15 +192,10 @@ function hiddenGainText(rows: readonly RaceRow[]): string {
 }
 
 /** The built-in engine has none of the threads and queues on which these act. */
-export function apacheHint({ race, today }: MeasuredRecommendation, command: string | null): Document {
+export function apacheHint({ race, today }: MeasuredRecommendation): Document {
   const labels = race.rows.flatMap(({ candidate }) =>
     candidate.source === 'known' && candidate.needsApache === true && isForSpeed(candidate) ? candidate.label : [],
   )
   if (labels.length === 0 || today !== undefined) return null
-  return [
-    paragraph(`These changes can speed up Apache ZooKeeper: ${listed(labels)}.`),
-    command === null
-      ? paragraph('To measure them, run ', code('zktune install 3.9'), ', and add ', code('--engine apache'), '.')
-      : commandAfter('Try:', command),
-  ]
+  return paragraph(`These changes can speed up Apache ZooKeeper: ${listed(labels)}.`)
 }

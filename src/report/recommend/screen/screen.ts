@@ -64,8 +64,6 @@ export interface ScreenParts {
   /** A sentence on the restarts; empty without a rollout. */
   readonly rollout: string
   readonly next: Document
-  /** The same question with trials on Apache ZooKeeper. */
-  readonly onApache?: string | null
 }
 
 interface Detail extends PositionDetail {
@@ -160,7 +158,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
       running && runningSummary(recommendation, running),
       measured && evidenceLines(measured, detail.notes > 1),
       measured && detail.hasLevers ? paragraph(jvmText(measured)) : null,
-      measured && apacheHint(measured, parts.onApache ?? null),
+      measured && apacheHint(measured),
       measured === null && sizing !== null && detail.notes > 0 ? paragraph(demandText(sizing.production)) : null,
       paragraph([rollout, measured === null ? '' : rehearsalLine(measured)].join(' ').trim()),
       warnings(notesOf(recommendation).slice(0, detail.notes), 'Note'),

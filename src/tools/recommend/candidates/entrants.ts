@@ -11,6 +11,7 @@ import { CAPACITY } from '../trials/latency-metrics.ts'
 import type { TrialOutcome } from '../trials/trial-log.ts'
 import type { Candidate } from './candidate.ts'
 import { snapshotBytesOf } from '../../../plan/model/state-size.ts'
+import { remediesFor } from './bottleneck-remedies.ts'
 
 export type FirstTrial = Pick<Extract<TrialOutcome, { kind: 'measured' }>, 'metrics' | 'bottleneck' | 'gcShare'>
 
@@ -58,15 +59,14 @@ function replacesValue({ source, dismissal, settings }: Candidate, own: Candidat
 }
 
 function fitsBottleneck(
-  { forBottleneck, settings, needsApache }: Candidate,
+  { name, forBottleneck, needsApache }: Candidate,
   plan: RunPlan,
   first: FirstTrial | null,
 ): boolean {
   if (forBottleneck === undefined) return true
-  // The bottleneck of the built-in engine says nothing about Apache ZooKeeper.
+  // The built-in engine cannot test it, and its bottleneck says nothing about Apache ZooKeeper.
   if (needsApache === true) return false
-  const { cause, setting = null } = first?.bottleneck ?? {}
-  if (cause === forBottleneck || (setting !== null && setting in settings)) return true
+  if (first?.bottleneck !== undefined && remediesFor(first.bottleneck).includes(name)) return true
   if (forBottleneck === 'round-trips') return plan.links.length > 0
   return forBottleneck === 'gc' && ((first?.gcShare ?? 0) >= MUCH_GC_SHARE || hasLargeTree(plan))
 }

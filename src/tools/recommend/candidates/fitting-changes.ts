@@ -81,7 +81,8 @@ export function fittingChanges(plan: RunPlan, options: FittingOptions): readonly
         ...(question !== undefined && { question, hasHiddenCost: true }),
         ...own,
         ...words,
-        ...obstacleOf(holdsOnBuiltin, keys, plan),
+        // The remedy for a bottleneck is tested on the engine that has shown it.
+        ...obstacleOf(holdsOnBuiltin || (own.forBottleneck !== undefined && !keys.some(isJvmKey)), keys, plan),
       }),
     )
     const [aim = THROUGHPUT] = candidate.aims

@@ -3,7 +3,7 @@ import type { Metrics } from '../../../harness/trial/trial.ts'
 import { settingsOfAll } from '../candidates/candidate.ts'
 import { settingsText, type SettingValues } from '../facts/settings.ts'
 import type { Configuration } from '../space/configuration-space.ts'
-import { changedIn, type LoggedTrial, type TrialCheck } from '../trials/trial-log.ts'
+import { changedIn, type Cause, type LoggedTrial, type TrialCheck } from '../trials/trial-log.ts'
 import { isMade } from './cost-rule.ts'
 import { gainOf, isConfirmedGain, largestFirst } from './gain-rule.ts'
 import type { FigureEffect, RaceRow } from './row.ts'
@@ -19,6 +19,8 @@ export interface RaceResult {
   readonly startFigures: Metrics
   /** Why the trial of that file has failed; null: it has not. */
   readonly startFailure: string | null
+  /** The limit of the throughput in that trial. Absent without one. */
+  readonly bottleneck?: Cause
   /** The share of that trial in which collections stopped a server. Absent without JVMs. */
   readonly gcShare?: number
   /** The share of each knob in the differences that the model explains, largest first. Null: no wide search has run. */

@@ -131,6 +131,7 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
       tests.ofSpeed.toReversed().flatMap((test) => Object.entries(mediansOf(metricsWith([], test, run), test.metrics))),
     ),
     startFailure,
+    ...(first?.bottleneck && { bottleneck: first.bottleneck }),
     ...(first?.gcShare !== undefined && { gcShare: first.gcShare }),
     importance: isWide ? await model.calculated(() => model.importance) : null,
     trials: log.valid,

@@ -207,7 +207,7 @@ function hopeless(objective: Objective, soFar: TrialProgress, share: number, bes
 function outcomeOf(trial: Trial, share: number): TrialOutcome {
   switch (trial.kind) {
     case 'measured': {
-      const { cause = 'unclear', setting = null } = trial.result.bottleneck ?? {}
+      const { cause = 'unclear', setting = null, reachedLimits } = trial.result.bottleneck ?? {}
       const costs = costsOf(trial.result)
       const otherShare = otherShareOf(trial.result)
       const gcShare = gcShareOf(trial.result)
@@ -216,7 +216,7 @@ function outcomeOf(trial: Trial, share: number): TrialOutcome {
         kind: 'measured',
         metrics: { ...trial.metrics, ...(plan.production && breakdown && latencyMetrics(breakdown)) },
         steady: trial.health.steady,
-        bottleneck: { cause, setting },
+        bottleneck: { cause, setting, ...(reachedLimits && { reachedLimits }) },
         ...(gcShare !== undefined && { gcShare }),
         ...(otherShare !== null && { otherShare }),
         ...(trial.result.copy && { copy: trial.result.copy }),

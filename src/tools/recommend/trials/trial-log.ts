@@ -326,7 +326,7 @@ export function crowdingOf({ outcome }: LoggedTrial): number | undefined {
   return outcome.kind === 'measured' ? outcome.otherShare : undefined
 }
 
-export type Cause = Pick<Bottleneck, 'cause' | 'setting'>
+export type Cause = Pick<Bottleneck, 'cause' | 'setting' | 'reachedLimits'>
 
 /** The settings in which a trial differs from the start. */
 export function changedIn({ configuration, check }: TrialRequest, start: Configuration): SettingValues {

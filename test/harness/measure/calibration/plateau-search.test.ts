@@ -6,7 +6,6 @@ const LIMITS = {
   start: { inFlight: 16, generators: 1 },
   openRequestsMax: 20_000,
   waitMaxMs: 1_000,
-  noise: 0.1,
 }
 
 function search(servers: (open: number, generators: number, step: number) => Partial<MeasuredStep>, limits = {}) {
@@ -47,14 +46,36 @@ test('does not take servers that get faster for a rising curve', () => {
 
 test('gives the highest load a second step, and takes a small gain without searching on', () => {
   const servers = (open: number, _: number, step: number) => ({
-    opsPerSecond: open < 4_096 ? Math.min(100 * open, 40_000) : 40_000 + (step === 3 ? 0 : 12_000),
+    opsPerSecond: open < 4_096 ? Math.min(100 * open, 40_000) : 40_000 + (step === 3 ? 0 : 9_000),
   })
-  expect(search(servers, { repeatsTop: true })).toMatchObject({ open: 4_096, most: 4_096, end: 'plateau' })
+  expect(search(servers)).toMatchObject({ open: 4_096, most: 4_096, end: 'plateau' })
 })
 
 test('takes no long queues because of one stalled step', () => {
   const found = search((open, _, step) => ({ opsPerSecond: step === 2 ? 22_000 : Math.min(60 * open, 40_000) }))
   expect(found.open).toBe(1_024)
+})
+
+test('does not stop at a lower load because one step of the best load has stalled', () => {
+  const rates: Readonly<Record<number, number>> = { 16: 8_000, 256: 42_000, 1_024: 97_000, 4_096: 115_000 }
+  const found = search((open, _, step) => ({ opsPerSecond: step === 3 ? 66_000 : (rates[open] ?? 100_000) }))
+  expect(found).toMatchObject({ open: 4_096, end: 'plateau' })
+})
+
+test.each([
+  [100_000, 1.08, 4_096],
+  [10_000, 1.08, 1_024],
+  [10_000, 1.25, 4_096],
+])('at %i ops/s, a gain by the factor %f gives %i requests in flight', (rate, gain, open) => {
+  expect(search((each) => ({ opsPerSecond: each > 1_024 ? gain * rate : (rate * each) / 1_024 })).open).toBe(open)
+})
+
+test.each([
+  ['one step below it', upTo(90_000, 90), 4_096],
+  ['far below it', upTo(90_000, 400), 256],
+  ['below it, with long queues', upTo(20_000, 20), 1_024],
+])('with a limit of the servers, a plateau that begins %s gives the load', (_, servers, open) => {
+  expect(search(servers, { throttledFrom: 2_250 }).open).toBe(open)
 })
 
 test('stays at the peak if more load gives less', () => {

@@ -1,16 +1,14 @@
 /** Takes knowledge away from a deployment. No edit may rest on what is gone. */
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import type { PublishedHead } from '../../../../src/report/recommend/published/published-result.ts'
 import { readCorpus, readExpected } from '../../../advice/lint/corpus.ts'
 import { folderWith } from '../../../tools/doctor/diagnosis-of.ts'
 import { composeOf } from '../../../cli/diff/planned.ts'
 import { zktune } from '../../../cli/zktune.ts'
+import { adviceFor, PLAIN } from '../../../cli/recommend/quick-advice.ts'
 
-const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')
-const PLAIN = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/srv/zk\nclientPort=2181\n${MEMBERS}`
 const WORKING = readCorpus()
   .filter((each) => readExpected(each).apache.kind === 'starts')
   .flatMap(({ servers }) => servers[0]?.text.reveal() ?? [])
@@ -24,28 +22,6 @@ const SETTINGS = [
   'maxClientCnxns=0',
 ]
 const RUNS = Number(process.env['KNOWLEDGE_RUNS'] ?? 5)
-
-async function adviceFor(text: string, name = 'zoo.cfg', ...flags: string[]) {
-  const home = folderWith({ [name]: text })
-  const output = join(home, 'advice')
-  const { code, stdout, stderr } = await zktune('recommend', join(home, name), '--quick', '--output', output, ...flags)
-  expect(code, stderr).toBe(0)
-  const read = (file: string) => (existsSync(join(output, file)) ? readFileSync(join(output, file), 'utf8') : '')
-  const { positions, differences, lint } = JSON.parse(read('result.json')) as Required<PublishedHead>
-  return {
-    screen: stdout.replaceAll(/\s+/g, ' '),
-    written: read(name),
-    checklist: read('plan/CHECKLIST.md'),
-    made: differences,
-    proposed: positions.flatMap(({ decision, changes }) =>
-      decision === 'rejected' ? [] : changes.map(({ key }) => key),
-    ),
-    recommended: positions.flatMap(({ position, changes }) =>
-      position === 'recommended' ? changes.map(({ key, to }) => `${key}=${to}`) : [],
-    ),
-    errors: lint.filter(({ severity }) => severity === 'error').map(({ rule }) => rule),
-  }
-}
 
 /** One setting of a file, its own or an added one, and the other lines. */
 const settingInFile = fc.constantFrom(...WORKING).chain((text) =>
@@ -126,20 +102,6 @@ test.each([
 test('takes adminServerEnabled for admin.enableServer', async () => {
   const { written } = await adviceFor(`${PLAIN}adminServerEnabled=false\n`, 'zoo.cfg', '--accept', 'unknown-key')
   expect(written.match(/^admin.*/gm)).toEqual(['admin.enableServer=false'])
-})
-
-test.each([
-  ['dataDir', 'datadir-unset'],
-  ['initLimit', 'initlimit-missing'],
-])('repairs %s only together with the folder of the log', async (key, name) => {
-  const text = `${PLAIN.replace(key, key.toLowerCase())}datalogdir=/srv/log\n`
-  expect((await adviceFor(text, 'zoo.cfg', '--accept', 'recommended')).written).not.toContain(key)
-  const alone = await adviceFor(text, 'zoo.cfg', '--accept', name)
-  expect([alone.written.includes(key), alone.written.includes('dataLogDir')]).toEqual([false, false])
-  const names = /Next: .* --accept (\S+,\S+)/.exec(alone.screen)?.[1] ?? ''
-  const { written, checklist } = await adviceFor(text, 'zoo.cfg', '--accept', names)
-  expect([written.includes(key), written.includes('dataLogDir=/srv/log')]).toEqual([true, true])
-  expect(checklist).toMatch(/repair it.*dataLogDir=\/srv\/log.*Then start/)
 })
 
 test('says that a server does not run only for a known release, if the releases differ', async () => {

@@ -3,11 +3,13 @@ import { containerFiles, containerInput } from '../../../../src/report/recommend
 import { outlookOf } from '../../../../src/tools/recommend/decision/outlook/outlook.ts'
 import type { TrialRequest } from '../../../../src/tools/recommend/trials/trial-log.ts'
 import { faultsOf } from '../../../cli/schema/published-schema.ts'
-import { ruled } from '../../../report/recommend/recommendation-example.ts'
+import { ruled, NEXT } from '../../../report/recommend/recommendation-example.ts'
 import { writtenFiles } from '../../../report/recommend/written-files.ts'
 import { ManualDisk } from '../../../support/manual-disk.ts'
 import { screenText } from '../recommended.ts'
 import { APACHE, NO_WORKERS, raced, racing, type Effects } from './raced.ts'
+import { nextSteps } from '../../../../src/report/recommend/screen/next-steps.ts'
+import { terminalText } from '../../../../src/report/document/terminal.ts'
 
 const HARMLESS = ['preAllocSize=32768', 'globalOutstandingLimit=2000']
 const FLUSHES = 'maxBatchSize=5000'
@@ -205,10 +207,13 @@ describe('a known change', () => {
   })
 
   test('gets no trial on the built-in engine, which says that first', async () => {
-    const { json, screen } = await raced([], {})
+    const { json, screen, recommendation } = await raced([], {})
     expect(json.trials).toBe(2)
-    expect(screen).toMatch(
-      /^No change was tried.*These changes can speed up Apache ZooKeeper: no commit workers\..*--engine apache/,
+    expect(screen).toMatch(/^No change was tried.*These changes can speed up Apache ZooKeeper: no commit workers\./)
+    const next = { ...NEXT, onApache: 'zktune recommend --engine apache', hasApache: false }
+    const { first } = nextSteps(recommendation, { folder: 'advice', config: 'advice/zoo.cfg' }, null, next, null)
+    expect(terminalText(first, { hasColour: false, hasUnicode: false, columns: 80 })).toContain(
+      'Next: zktune install 3.9\nThen: zktune recommend --engine apache',
     )
   })
 

@@ -25,7 +25,7 @@ import { runTrials } from '../../../../src/tools/recommend/run/run-trials.ts'
 import { withRepairs } from '../../../../src/tools/recommend/run/trial-stages.ts'
 import { normal } from '../../../../src/tools/recommend/search/coded-space.ts'
 import { isAtObjective } from '../../../../src/tools/recommend/trials/ensemble-trials.ts'
-import type { LoggedTrial, RunTrial } from '../../../../src/tools/recommend/trials/trial-log.ts'
+import type { Cause, LoggedTrial, RunTrial } from '../../../../src/tools/recommend/trials/trial-log.ts'
 import { measured } from '../../../harness/trial/simulated-trial.ts'
 import { NEXT } from '../../../report/recommend/recommendation-example.ts'
 import { writtenFiles } from '../../../report/recommend/written-files.ts'
@@ -51,6 +51,8 @@ interface Servers {
   /** The deviation of one trial, as a logarithm. */
   readonly noise?: number
   readonly cause?: BottleneckCause
+  /** Replaces `cause`. */
+  readonly bottleneck?: Cause
   readonly gcShare?: number
   /** The time of a write within the servers, without any effect. Absent: the trials do not report it. */
   readonly inServerUs?: number
@@ -93,6 +95,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
     effects = {},
     noise = 0.005,
     cause = 'all-cores',
+    bottleneck = { cause, setting: null },
     seed = 1,
     tookMs = 5_000,
     gcShare,
@@ -144,7 +147,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
           kind: 'measured',
           metrics,
           steady: true,
-          bottleneck: { cause, setting: null },
+          bottleneck,
           ...(gcShare !== undefined && { gcShare }),
           ...(costs.length > 0 && { costs }),
         },
