@@ -31,6 +31,7 @@ import type { Site } from '../../config/deployment/site.ts'
 import { RULE_TEXTS } from './rule-texts.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
+import { COST_CHECKS } from './checks-costs.ts'
 
 export const RELEASE_DEFAULT: Release = RELEASE_ASSUMED
 
@@ -51,6 +52,7 @@ const CHECKS: Checks = {
   ...CONTAINER_CHECKS,
   ...HEALTH_CHECKS,
   ...DELAY_CHECKS,
+  ...COST_CHECKS,
   ...SURROUNDING_CHECKS,
 }
 

@@ -19,6 +19,7 @@ import { SURROUNDING_RULES } from './texts/surroundings.ts'
 import { TEXT_RULES } from './texts/text.ts'
 import { TIME_RULES } from './texts/time.ts'
 import { VALUE_RULES } from './texts/values.ts'
+import { COST_RULES } from './texts/costs.ts'
 
 export const RULE_TEXTS = [
   ...TEXT_RULES,
@@ -31,6 +32,7 @@ export const RULE_TEXTS = [
   ...SECURITY_RULES,
   ...LOAD_RULES,
   ...DELAY_RULES,
+  ...COST_RULES,
   ...JVM_RULES,
   ...HEAP_RULES,
   ...CONTAINER_RULES,

@@ -550,6 +550,20 @@ export const SERVER_BUGS: readonly KnownBug[] = [
     workaround: 'Restart the process.',
   },
   {
+    id: 'ZOOKEEPER-3131',
+    side: 'server',
+    harm: 'leaks',
+    title: 'With Netty, the watches of closed connections fill the heap.',
+    about:
+      'The server does not remove a closed connection from its table of watches. Each client that leaves takes heap until the next restart.',
+    since: ['3.4.0'],
+    isFirstKnown: false,
+    fixed: ['3.5.5'],
+    exposedBy: ['netty'],
+    traces: [],
+    workaround: 'Remove serverCnxnFactory to use NIO, unless clients need TLS.',
+  },
+  {
     id: 'ZOOKEEPER-4309',
     side: 'server',
     harm: 'leaks',

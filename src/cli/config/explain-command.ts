@@ -34,6 +34,7 @@ import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { bugIdIn, checkRelease, explainBug, explainRelease, releaseNamed } from './explain-release.ts'
 import type { NameExplanation } from '../../advice/explain/explain-rule.ts'
+import { releaseOf34 } from '../../library/config/calculated-release.ts'
 
 /** @param subject a key, a name from a screen, the path of a configuration file, a log message, a metric, a release or the id of a bug */
 export async function explain(subject: string, flags: ExplainFlags, shell: Shell): Promise<ExitCode> {
@@ -138,7 +139,7 @@ function explainFile(file: string, flags: ExplainFlags, shell: Shell): void {
 function viewOf(path: string, flags: Pick<ExplainFlags, 'zookeeperVersion'>, shell: Shell): ServerView {
   const files = readOneServer(path)
   if (files.note !== undefined) shell.progress.note(files.note)
-  return new ServerView(files, releaseFor(flags.zookeeperVersion, files))
+  return new ServerView(files, releaseOf34(flags.zookeeperVersion) ?? releaseFor(flags.zookeeperVersion, files))
 }
 
 function asDocument({ key, knob, value, origin }: EffectiveValue): object {

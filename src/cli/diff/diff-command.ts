@@ -3,7 +3,6 @@ import { basename, join } from 'node:path'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
-import { parseRelease } from '../../config/catalogue/release.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { unknownValues, unreadValue } from '../../advice/explain/value-diff.ts'
@@ -37,6 +36,7 @@ import { RESULT_FILE } from '../../harness/measure/result/run-record.ts'
 import { areFellowMembers } from '../../files/one-ensemble.ts'
 import { stageFilesAt } from '../../files/stage-folder.ts'
 import { deployedDifferences } from '../../advice/explain/resource-diff.ts'
+import { releaseOf34 } from '../../library/config/calculated-release.ts'
 
 /** @param third only with releases */
 export async function diff(
@@ -166,9 +166,10 @@ function readSide(path: string, flags: DiffFlags, shell: Shell): readonly [Deplo
     )
   const server = (isOneEnsemble || flags.output !== undefined ? model : undefined) ?? readOneServer(first, files)
   if (server.note !== undefined) shell.progress.note(server.note)
-  // Lint has no rules for 3.4, but its plans differ.
-  const of34 = /^3\.4\b/.test(flags.zookeeperVersion ?? '') ? parseRelease(flags.zookeeperVersion ?? '') : null
-  return [deployment, new ServerView(server, of34 ?? releaseFor(flags.zookeeperVersion, server))]
+  return [
+    deployment,
+    new ServerView(server, releaseOf34(flags.zookeeperVersion) ?? releaseFor(flags.zookeeperVersion, server)),
+  ]
 }
 
 /** Compares the servers of `--from` with a file, or only with each other. With two files, they tell the plan which members are down. */

@@ -13,6 +13,7 @@ export interface HealthCheck {
   readonly usesAdminServer: boolean
   /** Set if it passes only while the server serves clients. */
   readonly needsService?: true
+  readonly startsJvm?: true
 }
 
 const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const
@@ -27,9 +28,12 @@ const HAS_ALTERNATIVE = /\|\|(?!\s*exit\s+-?[1-9])|\bexit\s+0\b/
 /** A server without a leader tells no mode and no counters, and opens no session. */
 const NEEDS_LEADER = /\bzkServer\.sh\s+status\b|\bzkCli\.sh\b|\bgrep\b[^|;]*\b(Mode|leader|follower|zk_\w+|rw)\b/
 
+/** Java itself, and the scripts of Apache ZooKeeper, Kafka and Confluent that run it. */
+const STARTS_JVM = /(?:^|[\s;&|/('"])(?:java\s|zkServer\.sh\s+status\b|zkCli\.sh\b|zookeeper-shell\b|cub\s+zk-ready\b)/
+
 /** @param test the field `test`, with its variables replaced; @param ownNames the names of the container itself */
 export function composeHealthCheck(test: string, place: Place, ownNames: readonly string[]): readonly HealthCheck[] {
-  const request = requestIn(test, ownNames)
+  const request = commandRequest(test, ownNames)
   return request === null ? [] : [{ kind: 'healthcheck', place, ...request }]
 }
 
@@ -37,7 +41,7 @@ export function probesOf(container: YamlNode): readonly HealthCheck[] {
   return PROBES.flatMap((kind) => {
     const probe = container.at(kind)
     const command = probe.at('exec', 'command').items.map(({ text }) => text ?? '')
-    const request = command.length > 0 ? requestIn(command.join(' '), []) : directRequest(probe, container)
+    const request = command.length > 0 ? commandRequest(command.join(' '), []) : directRequest(probe, container)
     return request === null ? [] : [{ kind, place: probe.place, ...request }]
   })
 }
@@ -66,6 +70,12 @@ function directRequest(probe: YamlNode, container: YamlNode): Request | null {
   const named = container.at('ports').items.find((port) => port.at('name').text === written)
   const port = Number(named?.at('containerPort').text ?? written) || null
   return { port, word: null, usesAdminServer: target.at('path').text?.startsWith('/commands') === true }
+}
+
+function commandRequest(command: string, ownNames: readonly string[]): Request | null {
+  const request = requestIn(command, ownNames)
+  if (!STARTS_JVM.test(command)) return request
+  return { port: null, word: null, usesAdminServer: false, ...request, startsJvm: true }
 }
 
 /** @returns null unless the command plainly depends on one request to its own container */

@@ -6,6 +6,9 @@ export const ASSUMED_PATH_BYTES = 40
 /** Checksum, lengths, header and digest of a write in Apache's log. */
 export const TRANSACTION_FRAME_BYTES = 69
 
+/** The lengths, the ACL and the stat of a znode in Apache's snapshot. */
+export const SNAPSHOT_ZNODE_BYTES = 76
+
 export function meanPathBytes({ znodes, dataBytes, pathBytes }: Facts): number | null {
   if (znodes === undefined || znodes.value === 0) return null
   if (pathBytes !== undefined) return Math.round(pathBytes.value / znodes.value)

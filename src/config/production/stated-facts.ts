@@ -4,13 +4,15 @@ import { gather, type Problem } from '../../base/kernel/problems.ts'
 import { numberOf, parseCount, parseRate, parseSizeBytes } from '../../base/kernel/quantity.ts'
 import { commandLineOnly, flag, type FlagValues } from '../../base/text/flag.ts'
 import { defaultNumber } from '../catalogue/catalogue.ts'
-import { ASSUMED_PATH_BYTES, meanPathBytes, meanValueBytes } from './derived-figures.ts'
+import { ASSUMED_PATH_BYTES, meanPathBytes, meanValueBytes, SNAPSHOT_ZNODE_BYTES } from './derived-figures.ts'
 import { FACT_KINDS, FIGURE_NAMES } from './fact-kinds.ts'
 import { grown } from './growth.ts'
 import { factsFrom, stated, type Production } from './production.ts'
+import { grouped, sizeText } from '../../base/text/numbers.ts'
 
 export const STATED_FLAGS = [
-  flag('--tree <size>', 'znodes in production and the mean size of their values: 100000x1KiB'),
+  flag('--tree <size>', 'znodes in production, alone or with the mean size of their values: 100000x1KiB'),
+  flag('--snapshot-size <size>', 'size of one uncompressed snapshot in production, such as 2GiB'),
   flag('--watches <count>', 'open watches, summed over all servers'),
   flag('--idle-sessions <count>', 'connected clients in addition to those that send the load'),
   flag('--average-writes <count>', 'writes per second in production, averaged over a day'),
@@ -23,6 +25,7 @@ type StatedFlags = FlagValues<typeof STATED_FLAGS>
 interface StatedValues {
   /** `valueBytes` null: only the number of znodes is given. */
   readonly tree: { readonly znodes: number; readonly valueBytes: number | null } | null
+  readonly snapshotBytes: number | null
   readonly watches: number | null
   readonly idleSessions: number | null
   readonly writesPerSecond: number | null
@@ -31,6 +34,7 @@ interface StatedValues {
 
 const COUNT_MAX = 1_000_000_000
 const RATE_MAX = 10_000_000
+const SNAPSHOT_SIZE = { where: '--snapshot-size', min: 1_024, max: 2 ** 40 }
 const GROWTH = { min: 0.001, max: 10_000 }
 /** For the other fields of a request. */
 const REQUEST_FRAME_BYTES = 1_023
@@ -39,8 +43,12 @@ export function readStatedFlags(flags: StatedFlags, problems: Problem[]): Stated
   const read = <Value>(text: string | undefined, parse: (given: string) => Value): Value | null =>
     text === undefined ? null : gather(problems, () => parse(text))
   const count = (where: string) => (text: string) => parseCount(text, { where, min: 0, max: COUNT_MAX })
+  const tree = read(flags.tree, parseStatedTree)
+  const snapshotBytes = read(flags.snapshotSize, (text) => parseSizeBytes(text, SNAPSHOT_SIZE))
+  if (tree !== null && snapshotBytes !== null) problems.push(...sizeConflicts(tree, snapshotBytes))
   return {
-    tree: read(flags.tree, parseStatedTree),
+    tree,
+    snapshotBytes,
     watches: read(flags.watches, count('--watches')),
     idleSessions: read(flags.idleSessions, count('--idle-sessions')),
     writesPerSecond: read(flags.averageWrites, (text) =>
@@ -52,11 +60,12 @@ export function readStatedFlags(flags: StatedFlags, problems: Problem[]): Stated
 
 /** The stated values replace those of the record, and then all of them grow. @throws ZktuneError UsageConflict */
 export function withStatedValues(recorded: Production, values: StatedValues): Production {
-  const { tree, watches, idleSessions, writesPerSecond, growth } = values
+  const { tree, snapshotBytes, watches, idleSessions, writesPerSecond, growth } = values
   const fact = (value: number | null, source: string) => (value === null ? undefined : stated(value, source))
   const clients = fact(idleSessions, '--idle-sessions')
+  const withZnodes = tree === null ? recorded : withTree(recorded, tree)
   const today = {
-    ...(tree === null ? recorded : withTree(recorded, tree)),
+    ...(snapshotBytes === null ? withZnodes : withSnapshotSize(withZnodes, snapshotBytes)),
     ...factsFrom({
       watches: fact(watches, '--watches'),
       connections: clients,
@@ -101,8 +110,37 @@ function withTree(recorded: Production, tree: NonNullable<StatedValues['tree']>)
   }
 }
 
+function sizeConflicts({ znodes, valueBytes }: NonNullable<StatedValues['tree']>, snapshotBytes: number): Problem[] {
+  const conflict = (what: string, mend: string): Problem[] => [
+    { code: 'UsageConflict', where: '--snapshot-size', what, mend },
+  ]
+  if (valueBytes !== null)
+    return conflict('--tree states the size of the data too', `Use --tree ${znodes}, without the size of a value.`)
+  const leastBytes = znodes * SNAPSHOT_ZNODE_BYTES
+  if (snapshotBytes >= leastBytes) return []
+  return conflict(
+    `${grouped(znodes)} znodes need at least ${sizeText(leastBytes)} in a snapshot`,
+    'State the size without compression, or remove the flag.',
+  )
+}
+
+/** With a number of znodes, the size of a snapshot tells the size of their paths and values. */
+function withSnapshotSize(recorded: Production, bytes: number): Production {
+  const { snapshot, liveHeapBytes, dataBytes, pathBytes, ...kept } = recorded
+  void [snapshot, liveHeapBytes, dataBytes, pathBytes]
+  const restBytes = bytes - (kept.znodes?.value ?? Infinity) * SNAPSHOT_ZNODE_BYTES
+  const fact = (value: number) => stated(value, '--snapshot-size')
+  return { ...kept, snapshotBytes: fact(bytes), ...(restBytes > 0 && { dataBytes: fact(restBytes) }) }
+}
+
 /** People often know only the number of znodes. */
 function parseStatedTree(text: string): NonNullable<StatedValues['tree']> {
+  if (/^\s*[\d.,]+\s*(?:[kmgt]i?b|[gt])\s*$/i.test(text))
+    throw new ZktuneError('BadConfigValue', {
+      where: '--tree',
+      what: `"${text}" is a size, and not a number of znodes`,
+      mend: `Use --snapshot-size ${text.replaceAll(' ', '')} for the size of a snapshot.`,
+    })
   if (!/^\s*[\d.,_]+\s*[km]?\s*$/i.test(text)) return parseTree(text)
   return { znodes: parseCount(text, { where: '--tree', min: 1, max: COUNT_MAX }), valueBytes: null }
 }

@@ -47,13 +47,21 @@ export const QUORUM_SIGNALS = {
     'Have quorum of supporters',
     'Getting a diff from the leader',
     'ing - broadcast',
-    'Learner received UPTODATE',
     'Configuring CommitProcessor',
     'Revalidating client',
     // The only one among the warnings.
     { text: ' expected 0x', line: /Got zxid 0x[0-9a-f]+ expected 0x/ },
     'Using checkIntervalMs',
   ),
+  'caught-up': state('A follower has all writes of the leader.', {
+    text: 'Learner received UPTODATE',
+    releases: '3.6+',
+  }),
+  'log-catch-up': state('The leader reads its log files, to send a follower the writes that it has missed.', {
+    text: 'Use txnlog and committedLog for peer sid',
+    line: /for peer sid: (?<subject>\d+)/,
+    releases: '3.5+',
+  }),
   'peer-heard': state(
     'Another server has sent a message.',
     { text: 'Notification: ', line: /n\.sid:(?<subject>\d+)/, releases: '3.6+' },

@@ -260,5 +260,6 @@ export const RESOURCE_SIGNALS = {
   ),
   'watch-burst': cause('One write fired very many watches.'),
   'many-ephemerals': cause('There are very many ephemeral znodes.'),
+  'frequent-snapshots': cause('A listing of the data folder shows large snapshots at short intervals.'),
   'tree-size': cause('The size of the data, to compare with the heap.'),
 } as const

@@ -18,6 +18,7 @@ import type { Caller } from '../call/caller.ts'
 import { ignoredRules, knownRule } from '../call/ignore-flag.ts'
 import { releaseFor, releaseOf } from '../plan/release-flag.ts'
 import type { LintFlags } from '../call/options.ts'
+import { releaseOf34 } from './calculated-release.ts'
 
 interface Reported extends Conclusions {
   readonly ignoredCount: number
@@ -32,12 +33,13 @@ export function reportedFindings(
 ): Reported {
   const isKept = unlessIgnored(servers, texts, ignoredRules(flags.ignore, caller))
   // Which servers belong together does not depend on the release.
-  const ensembles = ensemblesOf(servers, releaseOf(flags.zookeeperVersion))
-  const neighbours = neighboursOf(ensembles, releaseOf(flags.zookeeperVersion))
+  const old = releaseOf34(flags.zookeeperVersion)
+  const ensembles = ensemblesOf(servers, old ?? releaseOf(flags.zookeeperVersion))
+  const neighbours = neighboursOf(ensembles, old ?? releaseOf(flags.zookeeperVersion))
   const all = ensembles.flatMap((ensemble, index) => {
     const released = ensemble.find((server) => server.release !== undefined) ?? ensemble[0]
     if (released === undefined) return []
-    const release = releaseFor(flags.zookeeperVersion, released)
+    const release = old ?? releaseFor(flags.zookeeperVersion, released)
     return flags.security === true
       ? securityConclusions(ensemble, release, LOCAL_FILES)
       : lintConclusions(ensemble, release, neighbours[index])

@@ -12,6 +12,7 @@ import { dataFacts } from '../../tools/production/data-facts.ts'
 import { withEvidence } from '../../tools/production/latency/added-evidence.ts'
 import type { LogFacts } from '../../tools/production/log-facts.ts'
 import { serverCountIn } from '../../tools/sizing/provision-of.ts'
+import { listingFacts } from '../../tools/production/listing-facts.ts'
 
 export function productionFacts(
   inputs: Inputs,
@@ -27,5 +28,8 @@ export function productionFacts(
     ...mergedFacts([facts, ...inputs.logs.map((log) => logs.factsOf(log))]),
     latency: withEvidence(latency, inputs, logs),
   }
-  return { facts: mergedFacts([ofData ?? {}, facts]), latency: explainedLatency(observed, deployments) }
+  return {
+    facts: mergedFacts([ofData ?? {}, ...inputs.listings.map(listingFacts), facts]),
+    latency: explainedLatency(observed, deployments),
+  }
 }

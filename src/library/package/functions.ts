@@ -29,6 +29,7 @@ const RUN = {
   heapBytes: BYTES,
   from: TEXTS,
   tree: TREE,
+  snapshotSizeBytes: BYTES,
   watches: NUMBER,
   idleSessions: NUMBER,
   averageWrites: NUMBER,

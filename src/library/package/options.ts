@@ -61,6 +61,8 @@ interface RunOptions extends CallOptions, AccessOptions {
   readonly from?: OneOrMore
   /** Znodes in production, and the mean size of their values. */
   readonly tree?: { readonly znodes: number; readonly valueBytes: number }
+  /** One uncompressed snapshot in production. */
+  readonly snapshotSizeBytes?: number
   /** Standing watches on all servers together. */
   readonly watches?: number
   /** Connected clients beside those of the load. */

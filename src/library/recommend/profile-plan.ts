@@ -65,7 +65,7 @@ export function hardwareOf(flags: RecommendFlags): RunPlan['hardware'] {
 function asksForNewServers(flags: RecommendFlags): boolean {
   const { from, servers, heap, tree, watches, idleSessions, averageWrites } = flags
   if (splitProfiles(flags).others.length > 0) return true
-  const hasDemand = (tree ?? watches ?? idleSessions ?? averageWrites) !== undefined
+  const hasDemand = (tree ?? flags.snapshotSize ?? watches ?? idleSessions ?? averageWrites) !== undefined
   return from === undefined && (!hasDemand || (servers !== undefined && heap === undefined))
 }
 

@@ -9,7 +9,17 @@ import { splitProfiles } from './profile-plan.ts'
 
 /** In a settings file or a variable, these describe test servers and not production. */
 const ONLY_TYPED = ['heap', 'servers', 'sessions', 'engine', 'profile', 'set']
-const OF_PRODUCTION = ['config', 'zookeeperVersion', 'from', 'grow', 'tree', 'watches', 'idleSessions', 'averageWrites']
+const OF_PRODUCTION = [
+  'config',
+  'zookeeperVersion',
+  'from',
+  'grow',
+  'tree',
+  'snapshotSize',
+  'watches',
+  'idleSessions',
+  'averageWrites',
+]
 const OF_SIZING = ['quick', 'accept', 'tolerate', 'memory', 'volume', 'set']
 const OF_ACCESS = [
   'adminPort',

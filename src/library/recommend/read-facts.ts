@@ -46,6 +46,8 @@ import { statedSizes } from './stated-sizes.ts'
 import { readPlan } from '../plan/planner.ts'
 import { knownCores, slowFindingsIn } from './known-cores.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
+import { mayCost } from '../../advice/lint/checks-costs.ts'
+import { releaseOf34 } from '../config/calculated-release.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
 export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
@@ -104,7 +106,7 @@ function factsOf(
     server,
     mends,
     findings: files === null ? (inspected?.inspection.findings ?? []) : findingsOf(files, release),
-    slowFindings: files === null ? [] : slowFindingsIn(files, release, cores),
+    slowFindings: files === null ? [] : slowFindingsIn(files, release, cores).filter((each) => mayCost(each, sized)),
     ...(cores !== null && { cores }),
     lintEdits: mended === null ? [] : lintEditsIn(mended, release, findingsOf(mended, release)),
     zookeeperVersion: version,
@@ -131,7 +133,8 @@ function statedIn({ method, flags }: RecommendRequest, files: Deployment | null)
   // With trials, these two flags describe the test servers.
   const own = method === 'trials' ? { ...flags, heap: undefined, servers: undefined } : flags
   const stated = statedSizes(own, files, problems)
-  gather(problems, () => releaseOf(flags.zookeeperVersion))
+  if (method === 'trials' || releaseOf34(flags.zookeeperVersion) === null)
+    gather(problems, () => releaseOf(flags.zookeeperVersion))
   throwProblems(problems)
   return stated
 }
@@ -184,6 +187,8 @@ function releaseOfFiles(
   const told = flags.zookeeperVersion
   if (method === 'trials')
     return targetRelease(told, installedFor({ ...flags, production, ...keptRelease(resumed) }, server), server)
+  const old = releaseOf34(told)
+  if (old !== null && told !== undefined) return { release: old, version: told }
   if (method === 'quick' && server === null && production?.release === undefined)
     return targetRelease(told ?? NEW_SERVERS_RELEASE, null)
   // The sizes hold also for an image that is newer than zktune.

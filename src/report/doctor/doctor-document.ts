@@ -96,7 +96,8 @@ export function doctorDocument(diagnosis: Diagnosis, { isShort, next, version }:
   ]
 }
 
-function answerOf({ verdict, incidents, dangers, latency, unknown, longestRequestMs }: Diagnosis): string {
+function answerOf({ verdict, incidents, dangers, latency, unknown, longestRequestMs, inputs }: Diagnosis): string {
+  const found = inputs.some(({ kind }) => kind === 'unknown') ? 'found in the files that zktune could read' : 'found'
   const [first] = incidents
   const slow = slowAnswer(latency)
   // The cause says more than "cannot keep up".
@@ -108,7 +109,7 @@ function answerOf({ verdict, incidents, dangers, latency, unknown, longestReques
   if (first === undefined)
     return verdict === 'healthy' || verdict === 'slow'
       ? withLatencyDoubt(
-          `No ${dangers === undefined ? '' : 'other '}problem ${unknown.length === 0 ? 'found' : 'of ZooKeeper found, but another program has unknown messages'}`,
+          `No ${dangers === undefined ? '' : 'other '}problem ${unknown.length === 0 ? found : 'of ZooKeeper found, but another program has unknown messages'}`,
           latency,
         )
       : 'Undecided: zktune found no known cause, but cannot confirm that the servers are healthy'

@@ -10,8 +10,10 @@ import { section, warnings, type Document } from '../document/document.ts'
 
 /** Stands before the answer; empty without acute trouble. */
 export function troubleHeadline({ trouble }: Pick<Recommendation, 'trouble'>): string {
-  const count = trouble.filter(isAcute).length
-  return count === 0 ? '' : `Fix ${counted(count, 'problem')} in your ensemble first`
+  const acute = trouble.filter(isAcute)
+  const worst = acute[0]?.title.replace(/^[A-Z](?=[a-z ])/, (letter) => letter.toLowerCase())
+  if (worst === undefined) return ''
+  return `Fix ${counted(acute.length, 'problem')} in your ensemble first${acute.length === 1 ? ':' : ', starting with this one:'} ${worst}`
 }
 
 export function troubleText({ title, isOver, damage, risk, source }: Trouble): string {

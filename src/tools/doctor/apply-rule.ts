@@ -59,7 +59,8 @@ export function applyRule(rule: Rule, evidence: EvidenceSet, earlier: readonly F
         .map((text) => instructionOf(text, known))
         .flatMap((step) => (step === null ? [] : fixOf(step, { kind: 'rolling' }))),
       collect: textsOf(rule.collect ?? [], known),
-      changes: rule.raises === undefined || raiseTo === null ? [] : evidence.raise(rule.raises, raiseTo),
+      changes:
+        rule.raises === undefined || raiseTo === null ? (match.changes ?? []) : evidence.raise(rule.raises, raiseTo),
     },
   ]
 }

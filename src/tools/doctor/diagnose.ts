@@ -47,6 +47,7 @@ import { shortSessionNotes, shortTimeoutNotes } from './session-notes.ts'
 import { standstills } from './standstills.ts'
 import { timelineOf } from './timeline.ts'
 import { longRequestMs, longRequestNotes } from './longest-request.ts'
+import { listingDoubts, listingEvents, listingSummary } from './listing-findings.ts'
 
 interface DiagnosisParts {
   readonly inputs: Inputs
@@ -85,6 +86,7 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
     ...standstills(inputs.answers),
     ...missingFollowers(inputs.answers, (view && membersOf(view))?.voters ?? null),
     ...(data?.sizes ?? []).flatMap(dataEvents),
+    ...inputs.listings.flatMap(listingEvents),
   ]
   const memberCount = view?.lines.filter(({ key }) => key.startsWith('server.')).length ?? 0
   const given = {
@@ -134,7 +136,12 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
   const dropped = logs.filter(({ droppedCount }) => droppedCount > 0)
   const all = [...inputs.inputs, ...(data?.inputs ?? [])]
   const checked = checkedTroubles(inputs, data, givenFacts(evidence).hasGcLog === true)
-  const unexplained = [...podDoubts, ...timeoutDoubts(evidence, ranked), ...clientFailureDoubts(evidence)]
+  const unexplained = [
+    ...podDoubts,
+    ...inputs.listings.flatMap(listingDoubts),
+    ...timeoutDoubts(evidence, ranked),
+    ...clientFailureDoubts(evidence),
+  ]
   const doubts = ranked.length > 0 ? [] : [...unexplained, ...doubtsOf(evidence, all, inputs.metrics, checked)]
   const longestRequestMs = longRequestMs(inputs.answers)
   return {
@@ -149,6 +156,7 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
       ...(ranked.length > 0 ? unexplained : []),
       ...longRequestNotes(longestRequestMs),
       ...podNotes,
+      ...inputs.listings.map(listingSummary),
       ...loginNotes(evidence),
       ...shortSessionNotes(production),
       ...shortTimeoutNotes(evidence, ranked),

@@ -65,6 +65,7 @@ export function doubtsOf(
     .filter(({ isOfZooKeeper, isHosted, source }) => isOfZooKeeper || (source.isServer && isHosted !== true))
     .reduce((sum, { count }) => sum + count, 0)
   const cut = inputs.filter(({ log, problem }) => log !== undefined && problem !== null)
+  const unread = inputs.filter(({ kind, isStray, isUnanswered }) => kind === 'unknown' && !isStray && !isUnanswered)
   const hasOtherInput = inputs.some(({ log, kind }) => log === undefined && kind !== 'unknown')
   const isAllNew = unknownCount === 0 && !hasOtherInput && !logs.some(hasKnownMessage)
   const quiet = logs.filter(
@@ -82,6 +83,7 @@ export function doubtsOf(
         unreadShare > UNREAD_SHARE_MAX &&
         `zktune cannot read ${percent(unreadShare)} of ${file}: these lines have neither a level nor a known message.`,
     ),
+    ...unread.map(({ file }) => `${file} was not read, so it may show a problem.`),
     ...cut.map(({ file }) => `${file} was not read to its end.`),
     ...logs
       .filter(mayEndClient)

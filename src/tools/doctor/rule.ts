@@ -5,6 +5,7 @@ import type { EvidenceSet } from './evidence-set.ts'
 import type { Certainty, Impact, Incident } from './diagnosis.ts'
 import type { Finding } from './finding.ts'
 import type { SignalEvent } from '../inputs/observations.ts'
+import type { RaisedValue } from './evidence-set.ts'
 
 /** Null, undefined, false and '' mean unknown or untrue. */
 export type Facts<Name extends string = string> = Readonly<Record<Name, string | number | boolean | null | undefined>>
@@ -99,6 +100,8 @@ export interface RuleMatch<Name extends string = string> {
   readonly isOver?: boolean
   /** The value for the setting in `raises`; null: no change. */
   readonly raiseTo?: number | null
+  /** For a fix of several settings that belong together, in place of `raiseTo`. */
+  readonly changes?: readonly RaisedValue[]
 }
 
 /** A matcher explains the events that it has dealt with. Null: no incident. */

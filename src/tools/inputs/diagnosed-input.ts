@@ -10,11 +10,14 @@ export interface DiagnosedInput {
     | 'pod state'
     | 'configuration'
     | 'data'
+    | 'folder listing'
     | 'unknown'
   /** The reason why it was not read, or not to its end; null: it was read whole. */
   readonly problem: string | null
   /** Set for a server that zktune could not ask, and that may be healthy. */
   readonly isUnanswered?: true
+  /** Set for an unread file that only lies in a named folder, and that nothing shows to be evidence. */
+  readonly isStray?: true
   /** Only for logs. */
   readonly log?: {
     readonly lineCount: number

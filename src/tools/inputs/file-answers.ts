@@ -17,6 +17,14 @@ const MARKS = [
   '# TYPE ',
 ]
 
+/** People and spreadsheets write `600,000`. A single dot can be a decimal point, and so can the comma of a mean. */
+const GROUPED =
+  /((?:\bzk_(?!avg_)\w+[ \t=:|]+)|\b(?:Node count|Connections|Outstanding|Received|Sent|Total watches): *)(\d{1,3}(?:(?:[,'_]\d{3})+|(?:\.\d{3}){2,}))(?![\w.,'])/g
+
+function withoutGrouping(text: string): string {
+  return text.replaceAll(GROUPED, (_, name: string, number: string) => name + number.replaceAll(/\D/g, ''))
+}
+
 export class FileAnswers {
   readonly connections = new ConnectionReader()
   readonly #reader = new AnswerReader((name) => findMetric(name) !== null)
@@ -49,7 +57,7 @@ export class FileAnswers {
   }
 
   #readText(text: string, linesBefore: number | null): void {
-    this.#reader.read(text, linesBefore)
+    this.#reader.read(withoutGrouping(text), linesBefore)
     this.connections.read(text)
   }
 

@@ -29,6 +29,7 @@ import { metricObservations, type MetricObservations } from './metric-events.ts'
 import { isAnswer, metricValuesOf } from './metric-text.ts'
 import { rejoinedPaste } from './paste.ts'
 import { textPieces, Unreadable } from './text-stream.ts'
+import { readListing, type FolderListing } from './folder-listing.ts'
 
 const FILES_MAX = 2_000
 /** With more files, a series of answers counts as one. */
@@ -39,6 +40,7 @@ const DATA_FOLDERS = ['version-2', 'zktune-1']
 const BESIDE_DATA = /^(myid|initialize|zktune-owner\.json|.*\.pid)$/
 const LOG_NAME = /\.(?:log|out)$/i
 const MNTR_NAME = /\bzk_(?:server_state|znode_count)\b/
+const LISTED_NAME = /\b(?:snapshot|log)\.[\da-f]+\b/
 const MENTION = /zookeeper|o\.a\.z\.|myid|zxid/i
 const CONFIGURATION_LINE =
   /^[ \t]*(?:(?:export )?[\w.-]+ ?=|"?(?:services|apiVersion|image|dataDir|clientPort)"?[: ]|<property>|FROM )|docker run /m
@@ -56,6 +58,7 @@ export interface Inputs {
   readonly answers: InputAnswer[]
   readonly connections: ConnectionList[]
   readonly cpuStats: CpuStat[]
+  readonly listings: FolderListing[]
   readonly deployments: Deployment[]
   /** From the handshakes of running servers. */
   readonly certificates: CertificateDate[]
@@ -110,6 +113,7 @@ export function noInputs(): Inputs {
     answers: [],
     connections: [],
     cpuStats: [],
+    listings: [],
     deployments: [],
     certificates: [],
     records: [],
@@ -269,7 +273,13 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
     problem ??= throttling.length > 0 ? null : 'it has no CPU limit of a container that is named after ZooKeeper'
     return void all.inputs.push({ file, kind: throttling.length > 0 ? 'CPU statistics' : 'unknown', problem })
   }
+  const listing = LISTED_NAME.test(start) ? readListing(file, Buffer.from(start, 'latin1').toString()) : null
+  if (listing !== null) all.listings.push(listing)
   const hasSettings = CONFIGURATION_LINE.test(start)
+  if (listing !== null && !hasSettings && answers.length === 0 && !LOG_LEVEL.test(start)) {
+    problem ??= pieceCount > 1 ? 'only the first part of this listing was read' : null
+    return void all.inputs.push({ file, kind: 'folder listing', problem })
+  }
   const scanned = scanner.observations((isNamed || LOG_NAME.test(file)) && !hasSettings && answers.length === 0)
   const log = {
     ...scanned,
@@ -320,7 +330,11 @@ async function readText(input: TextInput, { stdin, signal, onPiece }: ReadOption
   const why = start.trim() === '' ? IS_EMPTY : reason
   if (isOnlyAnswers)
     problem ??= 'it has names of mntr in a layout that zktune cannot read. Save the answer as the server sends it'
-  all.inputs.push({ file, kind: 'unknown', problem: problem ?? why })
+  if (/^\W*(?:snapshot|log)\.[\da-f]+\s/m.test(start))
+    problem ??= 'it lists data files without their sizes. Save the output of ls -l'
+  // A folder can have any file, and an empty log hides nothing.
+  const isStray = !isNamed && problem === null && (why === IS_EMPTY || !LOG_NAME.test(file))
+  all.inputs.push({ file, kind: 'unknown', problem: problem ?? why, ...(isStray && { isStray }) })
 }
 
 /** @returns null if the text is a configuration; otherwise the reason, as a clause */

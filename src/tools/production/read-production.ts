@@ -24,6 +24,7 @@ import { withEvidence } from './latency/added-evidence.ts'
 import { recordedLatency } from './latency/recorded-latency.ts'
 import { LogFacts } from './log-facts.ts'
 import { writeShape } from './recent-writes.ts'
+import { listingFacts, listingNotes } from './listing-facts.ts'
 
 interface ProductionOptions extends Omit<ReadOptions, 'onPiece'> {
   /** The answers of running servers. */
@@ -51,7 +52,7 @@ interface ReadProduction {
 
 const NAMED_MAX = 8
 const FROM_FIX =
-  'Specify a data folder, a snapshot, saved mntr or Prometheus output, a log, a file of zktune inspect --save, or host:port.'
+  'Specify a data folder or its ls -l, a snapshot, saved mntr or Prometheus output, a log, a file of zktune inspect --save, or host:port.'
 
 /** @throws ZktuneError or InvalidInput for an input that is damaged, unreadable, or says nothing about production */
 export async function readProductionFiles(
@@ -85,6 +86,7 @@ export async function readProductionFiles(
     ...recorded,
     { ...ofData.facts, ...writeShape(data.sizes) },
     ...[...ofLogs, ...ofHistories].map((each) => each.facts),
+    ...inputs.listings.map(listingFacts),
     ofAnswers.facts,
   ])
   if (isEmpty(facts) && options.mayBeEmpty !== true) {
@@ -107,10 +109,16 @@ export async function readProductionFiles(
       ...ofHistories.flatMap(({ notes }) => notes),
       ...ofAnswers.notes,
       ...answers.flatMap((file) => defects.noteOf(file) ?? []),
+      ...inputs.listings.flatMap(listingNotes),
+      ...inputs.metrics.flatMap(({ unreadLines = [] }) => unreadLines.map(unreadNumberNote)),
       ...skippedNote(texts),
       ...(silent.length === 0 ? [] : [`There are no server metrics in ${filesText(silent)}.`]),
     ],
   }
+}
+
+function unreadNumberNote(line: string): string {
+  return `Warning: zktune cannot read the number in "${line}", and does not count it. Save the answer without changes.`
 }
 
 function skippedNote(texts: readonly DiagnosedInput[]): readonly string[] {

@@ -134,7 +134,7 @@ export function leaderChanges({
   open,
   follow,
   note,
-}: RuleInput): RuleMatch<'isRepeated' | 'elections' | 'isUnexplained' | 'period' | 'longest'> | null {
+}: RuleInput): RuleMatch<'isRepeated' | 'isLeader' | 'elections' | 'isUnexplained' | 'period' | 'longest'> | null {
   const closed = inOrder(only(open, 'leader-closed', 'join-broken'))
   const loops = frequentGroups(evidence, afterStart(evidence, only(open, 'elected', 'looking', 'leaderless')))
   // Each election has one of each line, and earlier rules explain only the first two.
@@ -162,11 +162,13 @@ export function leaderChanges({
     ...counters.map(({ amount }) => amount),
     ...evidence.namesOf(closed).map((name) => countOf(closed.filter((each) => evidence.nameOf(each) === name))),
   )
+  const roles = only([...repeated.flat(), ...slow], 'elected')
   return {
     causes: evidence.explain([...new Set([...closed, ...counters, ...repeated.flat(), ...slow])]),
     effects: follow([...closed, ...repeated.flat()]),
     facts: {
       isRepeated: count > 1,
+      isLeader: count > 1 && roles.length > 1 && roles.every(({ subject }) => subject === 'LEADING'),
       isUnexplained: closed.length + counters.length === 0,
       elections: counted(count, 'election'),
       period: repeated[0]?.length === count && secondsText(spanMs(repeated[0])),

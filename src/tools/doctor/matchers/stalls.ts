@@ -26,7 +26,7 @@ type StallFact = 'hasHurt' | 'longest' | 'limit' | 'ticks'
 function aftermathOf(
   evidence: EvidenceSet,
   stalls: readonly SignalEvent[],
-): Required<Omit<RuleMatch<StallFact>, 'causes' | 'isOver'>> {
+): Required<Omit<RuleMatch<StallFact>, 'causes' | 'isOver' | 'changes'>> {
   const limitMs = evidence.limitMs('syncLimit')
   const longestMs = largest(stalls)?.amount ?? 0
   // Only a stall that is long enough for a timeout explains that timeout.

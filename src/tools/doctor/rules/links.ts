@@ -115,6 +115,7 @@ export const LEADER_CHANGES = rule({
   impact: 'errors',
   certainty: 'possible',
   title: {
+    isLeader: '{who} won each election, and could not keep the lead',
     isRepeated: '{who} lost the leader again and again',
     longest: '{who} needed long to find a leader',
     else: 'The leader closed its link to {who}',
@@ -124,6 +125,8 @@ export const LEADER_CHANGES = rule({
     'The longest election took {longest}.',
   ],
   cause: {
+    isLeader:
+      'A leader resigns without a majority. Its followers may not finish their sync within initLimit, as with a large tree. A stalled server or a failing network has the same effect.',
     isUnexplained:
       'These lines do not show the reason: a stalled server, a failing network, or server lists that differ.',
     hasAllLogs: 'The leader restarted, or a proxy or a firewall closed the link. No log shows another reason.',

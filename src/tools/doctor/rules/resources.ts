@@ -5,6 +5,7 @@ import { diskFull, fileLimit, heapFull, memoryLimit } from '../matchers/resource
 import { ATTEMPT_EFFECTS } from '../../inputs/client-effects.ts'
 import { EXIT_EFFECTS, LASTING_MS, rule, SESSION_EFFECTS, type Rule } from '../rule.ts'
 import { DELETE_ZNODES, FEWER_LARGE_WRITES } from './data-steps.ts'
+import { CATCH_UP_HEAP } from './long-logs.ts'
 
 const PURGING = `autopurge.purgeInterval=${PURGE_HOURS.usual}, or ${PURGE_HOURS.busy} if ${BUSY_PURGE_TEXT}. The purge deletes old snapshots and logs, so copy those that you need as a backup.`
 
@@ -92,6 +93,7 @@ export const RESOURCE_RULES: readonly Rule[] = [
       'Check the data with zktune fsck DATADIR before you start the server.',
     ],
   }),
+  CATCH_UP_HEAP,
   rule({
     kind: 'heap-full',
     needs: ['server ERROR', 'GC log'],

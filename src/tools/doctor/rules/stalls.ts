@@ -1,6 +1,7 @@
 /** A server stood still: in a sync, in a garbage collection, or stopped from outside. */
 import { frozenSync, pause, slowDisk, standstill } from '../matchers/stalls.ts'
 import { rule, type Rule } from '../rule.ts'
+import { FREQUENT_SNAPSHOTS } from './long-logs.ts'
 
 const COMPARISON = 'Servers disconnect from each other after {limit} (syncLimit × tickTime).'
 const STOPGAP =
@@ -49,10 +50,11 @@ export const STALL_RULES: readonly Rule[] = [
     ],
     collect: [{ hasGcLog: null, else: 'the GC log of that server' }],
   }),
+  FREQUENT_SNAPSHOTS,
   rule({
     kind: 'slow-disk',
     needs: ['server WARN', 'zk_max_fsynctime'],
-    signals: ['slow-sync', 'slow-syncs', 'snapshot-skipped'],
+    signals: ['slow-sync', 'slow-syncs'],
     match: slowDisk,
     raises: 'syncLimit',
     impact: { hasHurt: 'outage', else: 'errors' },
@@ -62,7 +64,7 @@ export const STALL_RULES: readonly Rule[] = [
       {
         longest: 'The longest sync took {longest}[; {syncs} were logged as slow].',
         mean: 'A sync takes {mean} on average. A local SSD needs about 1 ms.',
-        else: 'Syncs or snapshots took too long.',
+        else: 'Syncs took too long.',
       },
       { longest: COMPARISON },
     ],

@@ -20,6 +20,14 @@ const NOT_FOLLOWED = [
   // Maven Central does not have the Prometheus provider of 3.10.
   'prometheus-port-required-310',
   'prometheus-workers-ignored-310',
+  // These name a cost, and their fixes are choices. test/long/tools/recommend/failures runs the settings among them.
+  'metrics-provider-costly',
+  'gzip-snapshots-slow',
+  'audit-log-costly',
+  'collector-pauses-long',
+  'probe-starts-jvm',
+  // No tested release has the bug.
+  'netty-leaks-watches',
   // Only systemd as the init process or a container runtime shows this.
   'server-ended-after-start',
   // test/config/readers compares these with bash, and with the parsers of systemd.

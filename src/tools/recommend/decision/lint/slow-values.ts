@@ -10,12 +10,13 @@ import { messageSentence, releaseIn, type RecommendFacts } from '../../facts/rec
 import type { RaceRow } from '../../race/row.ts'
 import { proposalOf, type Proposal } from '../proposal.ts'
 import { isSameFinding, type TrackedFinding } from './finding-states.ts'
+import { isCostlyFeature } from '../../../../advice/lint/checks-costs.ts'
 
 const SLOW_RULES: readonly string[] = ['setting-delays-requests', 'cpu-limit-delays-requests', 'threads-above-cores']
 const AUDIT = 'audit.enable'
 
-export function isSlowValue({ rule }: Pick<LintFinding, 'rule'>): boolean {
-  return SLOW_RULES.includes(rule)
+export function isSlowValue(finding: Pick<LintFinding, 'rule' | 'severity'>): boolean {
+  return SLOW_RULES.includes(finding.rule) || isCostlyFeature(finding)
 }
 
 /** Each is an offer, unless pairs have judged it. @param others no setting gets a second proposal @param rows null: there are no trials */
@@ -34,9 +35,11 @@ export function slowValueProposals(
     ),
   )
   const values = new Map<string, { readonly gain: string; readonly question: string }>(
-    slowFindings.flatMap(({ key, message }) =>
-      key === null ? [] : [[key, { gain: messageSentence(message), question }] as const],
-    ),
+    slowFindings
+      .filter((finding) => !isCostlyFeature(finding))
+      .flatMap(({ key, message }) =>
+        key === null ? [] : [[key, { gain: messageSentence(message), question }] as const],
+      ),
   )
   if (view.isTrue(AUDIT) && ignoredBy(AUDIT, view.release) === null)
     values.set(AUDIT, {
@@ -64,6 +67,10 @@ export function slowFindingsLeft(
   const raisesCpuLimit = proposals.some(({ fixes }) => fixes.some(({ key }) => key === CORES_KEY))
   return slowFindings
     .filter(({ rule }) => !raisesCpuLimit || rule !== 'cpu-limit-delays-requests')
-    .filter((finding) => finding.key === null && finding === slowFindings.find((each) => isSameFinding(each, finding)))
+    .filter(
+      (finding) =>
+        (finding.key === null || isCostlyFeature(finding)) &&
+        finding === slowFindings.find((each) => isSameFinding(each, finding)),
+    )
     .map(({ rule, severity, message, mend }) => ({ rule, severity, message, mend, harm: 'other', state: 'open' }))
 }

@@ -12,8 +12,13 @@ export interface Harm {
 
 /** A wait counts if it is longer than this, and this many times as long as before. */
 const WAIT = { harmlessMs: 1_000, times: 2 }
-/** A server that misses the first round of an election tries again after a second or two. */
-const HARMLESS_ELECTION_MS = 3_000
+/** A lost vote or a connection that finds the queue full is tried again after a second, and a client waits for a whole burst. */
+const HARMLESS_WAITS_MS: Readonly<Partial<Record<FailureName, number>>> = {
+  'leader-crash': 3_000,
+  'write-burst': 3_000,
+  'reconnect-storm': 2_000,
+  'login-burst': 2_000,
+}
 /** The leader of Apache ZooKeeper answers `sync` on its own, so a few reads are stale with any settings. */
 const STALE = { harmlessReads: 5, harmlessShare: 0.02, times: 4 }
 
@@ -35,7 +40,7 @@ export function harmOf(name: FailureName, before: FailureOutcome | null, after: 
     const what = `${percent(is, 2)} of the reads after sync missed an acknowledged write`
     return { kind: 'stale-reads', what: before === null ? what : `${what}, instead of ${percent(was, 2)}` }
   }
-  const harmlessMs = name === 'leader-crash' ? HARMLESS_ELECTION_MS : WAIT.harmlessMs
+  const harmlessMs = HARMLESS_WAITS_MS[name] ?? WAIT.harmlessMs
   if (after.longestWaitMs <= Math.max(harmlessMs, WAIT.times * (before?.longestWaitMs ?? 0))) return null
   const what = `a client waited ${seconds(after.longestWaitMs)} s`
   return { kind: 'wait', what: before === null ? what : `${what} instead of ${seconds(before.longestWaitMs)} s` }

@@ -48,6 +48,11 @@ export async function rehearseFailures(
   const doubtful = needed.filter((failure) => isWorse(failure, first) && !isCertainlyWorse(failure, first))
   const isDecided = needed.some((failure) => isCertainlyWorse(failure, first))
   const second = await rounds.run(isDecided ? [] : doubtful)
+  // The old files count with their longer wait.
+  for (const [name, again] of second.before) {
+    const longestWaitMs = Math.max(again.longestWaitMs, first.before.get(name)?.longestWaitMs ?? 0)
+    second.before.set(name, { ...again, longestWaitMs })
+  }
   return needed.map((failure) => {
     const result = resultOf(failure, doubtful.includes(failure) ? second : first)
     const what = rounds.obstacles.get(failure.name) ?? 'another failure has decided the result'

@@ -1,7 +1,6 @@
 /** The failures of a server. Each function causes one, and returns when the server is back. */
 import { MIB } from '../../../../base/kernel/units.ts'
 import { pause } from '../../recording.ts'
-import { limitMs } from '../setting-evidence.ts'
 import type { FailingEnsemble } from './failing-ensemble.ts'
 
 /** More than a leader keeps in memory by default, so it reads its log. */
@@ -63,9 +62,8 @@ export async function writeBurst(ensemble: FailingEnsemble, hasFollower: boolean
   await Promise.all(clients.map((client) => client.connected()))
   await ensemble.observe(hasFollower ? follower : null)
   const count = Math.ceil(Math.min(BURST.writes, BURST.bytes / (largestWriteBytes + 1)) / BURST.sessions)
-  const slowMs = Math.min(SLOW_FOLLOWER_MS, limitMs('syncLimit', ensemble.setupOf(leader).view) / 2)
   await Promise.all([
-    hasFollower ? ensemble.whileFrozen(follower, () => pause(slowMs, ensemble.patience.signal)) : null,
+    hasFollower ? ensemble.whileFrozen(follower, () => pause(SLOW_FOLLOWER_MS, ensemble.patience.signal)) : null,
     ...clients.map((client) => ensemble.write(client, count, largestWriteBytes, count)),
   ])
 }
