@@ -151,7 +151,7 @@ export const METRICS_PORT_FLAG = flag(
 export const FROM_FLAG = commandLineOnly(
   flag(
     '--from <input>',
-    'host:port, k8s://NS/NAME, Prometheus URL, data folder or its ls -l, snapshot, metrics or log; repeatable',
+    'host:port, k8s://NS/NAME, Prometheus URL, data folder, ls -l, snapshot, metrics or log; repeatable',
     'repeatable',
   ),
 )

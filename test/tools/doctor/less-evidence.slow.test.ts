@@ -148,7 +148,7 @@ test('a counter with a remark is read, and one without a number is not checked',
   })
   expect(remarked.incidents.map(({ kind }) => kind)).toEqual(['overload'])
   const unread = await diagnosisOf({
-    mntr: mntr({ open_file_descriptor_count: 1_020, max_file_descriptor_count: '1,024' }),
+    mntr: mntr({ open_file_descriptor_count: 1_020, max_file_descriptor_count: '1,0k' }),
   })
   expect([unread.verdict, unread.checked.includes('open files')]).toEqual(['undecided', false])
 })

@@ -3,7 +3,7 @@ import { DIFF_ACCESS_FLAGS } from '../../../plan/profiles/run-flags.ts'
 import { JSON_FLAG, releaseFlag } from './shared-flags.ts'
 
 export const LINT_FLAGS = [
-  releaseFlag('release for rules and known bugs', 'as in the image, or only the rules of 3.8'),
+  releaseFlag('release for rules and known bugs', 'as in the image, or only the rules of 3.8', '3.4'),
   flag('--security', 'list the open security risks instead, worst first'),
   flag('--fail-on <severity>', 'lowest severity that gives exit code 1: error, warning (default), info or never'),
   flag(
@@ -22,14 +22,14 @@ export const LINT_FLAGS = [
 
 export const EXPLAIN_FLAGS = [
   flag('--all', 'for a file: include settings that have their default'),
-  releaseFlag('for a file: release whose defaults apply'),
+  releaseFlag('for a file: release whose defaults apply', 'as in the image, else 3.8', '3.4'),
   heading('Output:'),
   JSON_FLAG,
   flag('--plain', 'tab-separated lines, one setting or property each'),
 ]
 
 export const DIFF_FLAGS = [
-  releaseFlag('release that runs today', 'as the image or the servers say, else 3.8'),
+  releaseFlag('release that runs today', 'as the image or the servers say, else 3.8', '3.4'),
   ...DIFF_ACCESS_FLAGS,
   heading('Output:'),
   flag('--output <folder>', 'write the rollout from a to b: a checklist, and the files of each stage'),

@@ -63,6 +63,7 @@ export function exportFlag(extensions: string): Flag<'--export <file>', 'repeata
 export function releaseFlag(
   purpose: string,
   fallback = 'as in the image, else 3.8',
+  oldest: '3.4' | '3.5' = '3.5',
 ): Flag<'--zookeeper-version <release>', 'optional'> {
-  return flag('--zookeeper-version <release>', `${purpose}, 3.5 to 3.10 (default: ${fallback})`)
+  return flag('--zookeeper-version <release>', `${purpose}, ${oldest} to 3.10 (default: ${fallback})`)
 }

@@ -59,7 +59,7 @@ export const RECOMMEND_FLAGS = [
     '--servers <count>':
       'voters in trials; with --quick, in production (default: as in files, profile or --from, else 3)',
   }),
-  releaseFlag('target', 'yours if known, else 3.8; for new servers, the newest tested 3.9'),
+  releaseFlag('target', 'yours if known, else 3.8; for new servers, the newest tested 3.9', '3.4'),
   ...reworded(WORKLOAD_FLAGS, {
     '--sessions <count>':
       'sessions of the load (default: from the workload); with --quick, the same as --idle-sessions',

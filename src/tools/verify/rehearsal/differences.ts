@@ -24,6 +24,7 @@ import { KEPT_PLACEMENT } from './test-servers.ts'
 import { heapBytesOf, whyWithheld } from './test-setup.ts'
 import { unreadLines } from './unread-lines.ts'
 import type { UndoLimit } from '../../../config/catalogue/rollout-steps.ts'
+import { heapOf } from '../../../plan/model/heap.ts'
 
 const OWN_ADDRESS = 'the run uses free ports of this machine'
 /** The test servers have their own value, which changes when that of the user does. */
@@ -288,7 +289,7 @@ export function allows(view: ServerView, word: string): boolean {
 
 function heapEvidence({ old, next, server: { to }, shown }: Compared): Evidence {
   if (to.plan.apache === null) return withheld('the built-in engine has no JVM')
-  const heapBytes = to.plan.apache.heapBytes ?? HEAP_DEFAULT_MIB * MIB
+  const heapBytes = heapOf(to.plan).bytes
   if (heapBytes !== heapBytesOf(next)) return withheld('the test servers get another heap, which fits this machine')
   if (heapBytes >= (heapBytesOf(old) ?? Infinity)) return TESTED
   if (shown.fitsHeap) return BY_DATA

@@ -1,9 +1,7 @@
 /** The checks for test servers that hold the data, the sessions and the watches of production. */
 import { untilAborted } from '../../../base/io/until-aborted.ts'
-import { MIB } from '../../../base/kernel/units.ts'
 import { grouped, sizeText } from '../../../base/text/numbers.ts'
 import { clientCount } from '../../../config/production/derived-figures.ts'
-import { HEAP_DEFAULT_MIB } from '../../../plan/model/jvm-options.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { heapFor, isHeapTooSmall } from '../../../advice/sizing/memory.ts'
 import { allServing } from '../../../harness/ensemble/all-serving.ts'
@@ -18,6 +16,7 @@ import { limitMs } from './setting-evidence.ts'
 import { NOTHING_SHOWN, type ShownState } from './shown-state.ts'
 import type { TestEnsemble } from './test-servers.ts'
 import { heapBytesOf } from './test-setup.ts'
+import { heapOf } from '../../../plan/model/heap.ts'
 
 const POLL_MS = 200
 
@@ -81,7 +80,7 @@ export class StateCheck {
     if (this.#plan.apache === null) return null
     for (const id of this.#ensemble.ids) {
       const { setup, process: server } = this.#ensemble.serverOf(id)
-      const heapBytes = setup.plan.apache?.heapBytes ?? HEAP_DEFAULT_MIB * MIB
+      const heapBytes = heapOf(setup.plan).bytes
       if (!this.#change.hasFiles || heapBytes >= (heapBytesOf(oldServer(this.#change.script, id).view) ?? 0)) continue
       const liveBytes = await untilAborted(server.probe('live-heap'), this.#patience.signal).catch(nullIfExpected)
       if (liveBytes === null) return null

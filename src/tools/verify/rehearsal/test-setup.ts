@@ -8,6 +8,7 @@ import { HEAP_DEFAULT_MIB } from '../../../plan/model/jvm-options.ts'
 import type { RunPlan, PlannedSetting } from '../../../plan/model/plan.ts'
 import { effectiveOptions, memoryLimitBytes } from './deployment-facts.ts'
 import { editedPlan } from '../../../plan/steps/plan-overlay.ts'
+import { HEAPS_SHARE_MAX } from '../../../plan/model/heap.ts'
 
 const CLASS_KEYS =
   /^(authProvider\..*|serverCnxnFactory|watchManagerName|metricsProvider\.className|audit\.impl\.class|.*\.supplier\.class)$/
@@ -41,7 +42,7 @@ export function testPlan(plan: RunPlan, view: ServerView | null): RunPlan {
   const settings = plan.settings.filter((setting) => whyWithheld(setting) === null && !isOfRunAlone(setting, view))
   if (plan.apache === null) return { ...plan, settings }
   // Java does not start with a heap that the machine cannot provide.
-  const isTooLarge = (plan.apache.heapBytes ?? 0) > usableMemoryBytes() / 2
+  const isTooLarge = (plan.apache.heapBytes ?? 0) > HEAPS_SHARE_MAX * usableMemoryBytes()
   const isUnknown = plan.apache.heapBytes === null && (view === null || view.jvm === null || heapBytesOf(view) === null)
   const heapBytes = isTooLarge || isUnknown ? (plan.state?.heapBytes ?? null) : plan.apache.heapBytes
   if (view === null) return { ...plan, settings, apache: { ...plan.apache, heapBytes } }

@@ -56,7 +56,8 @@ export async function rehearseFailures(
   return needed.map((failure) => {
     const result = resultOf(failure, doubtful.includes(failure) ? second : first)
     const what = rounds.obstacles.get(failure.name) ?? 'another failure has decided the result'
-    return result ?? { ...figuresOf(failure, first), verdict: 'not-run', what }
+    if (result === null) return { ...figuresOf(failure, first), verdict: 'not-run', what }
+    return { ...result, before: result.before ?? first.before.get(failure.name) ?? null }
   })
 }
 
