@@ -14,7 +14,9 @@ test('exits with 0 and says what it checked for a healthy server', async () => {
     folderWith({ 'zk.log': started(0, 1, 'LEADING'), 'notes.txt': 'hello' }),
   )
   expect(code).toBe(0)
-  expect(stdout).toMatch(/^No problem found\.[^]*notes\.txt: not\s+read[^]*Checked: disk[^]*Could not be checked/)
+  expect(stdout).toMatch(
+    /^No problem found in the files that zktune could read\.[^]*notes\.txt: not\s+read[^]*Checked: disk[^]*Could not be checked/,
+  )
 })
 
 test('exits with 1 for trouble, and its JSON follows the schema', async () => {

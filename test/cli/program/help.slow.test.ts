@@ -60,8 +60,8 @@ const STATED: Readonly<Record<string, readonly string[]>> = {
   compare: ['at most 10)', '20m', '5%', '6s', '2s'],
   verify: ['default: 1m', 'default: 10)', 'none for no faults'],
   disk: ['2s'],
-  recommend: ['80 trials', '6s', '2s', '3.5 to 3.10', '3.8', 'zktune-recommendation'],
-  lint: ['3.5 to 3.10', 'warning (default)', 'SARIF 2.1.0', 'Compose'],
+  recommend: ['80 trials', '6s', '2s', '3.4 to 3.10', '3.8', 'zktune-recommendation'],
+  lint: ['3.4 to 3.10', 'warning (default)', 'SARIF 2.1.0', 'Compose'],
   up: ['2181'],
 }
 
