@@ -118,6 +118,7 @@ export const mayImport = {
     experiment: ['base/stats', ...OF_THE_USER, 'harness/measure', 'harness/trial'],
     compare: ['base/stats', ...OF_THE_USER, 'harness/measure', 'harness/trial', 'tools/experiment'],
     sizing: [...OF_THE_USER],
+    fsck: ['base', 'protocol/wire', ...OF_THE_USER, 'engine', 'harness/snapshot'],
     verify: [
       'base',
       'protocol',
@@ -130,7 +131,6 @@ export const mayImport = {
       'tools/experiment',
       'tools/fsck',
     ],
-    fsck: ['base', 'protocol/wire', ...OF_THE_USER, 'engine', 'harness/snapshot'],
     learn: [
       'base',
       'protocol',

@@ -1,6 +1,6 @@
 /** The failures that real ensembles meet. `tools/verify/rehearsal/failures` causes them, in this order. */
 
-export interface Failure {
+interface Failure {
   /** A clause: "when …". */
   readonly event: string
   /** It needs a follower whose loss leaves a quorum. */
@@ -37,3 +37,8 @@ export type FailureName = keyof typeof TABLE
 export const FAILURES: Readonly<Record<FailureName, Failure>> = TABLE
 
 export const FAILURE_NAMES = Object.keys(TABLE) as readonly FailureName[]
+
+/** "When the leader hangs, a client waited 20 s instead of 9 s." */
+export function failureText({ name, what }: { readonly name: FailureName; readonly what: string | null }): string {
+  return `When ${FAILURES[name].event}, ${what}.`
+}

@@ -10,11 +10,8 @@ import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import { commandAfter, list, paragraph, right, table, warnings, type Document } from '../document/document.ts'
 import { outageText } from '../document/outage-text.ts'
 import { marked, strong, type Text } from '../document/text.ts'
-import {
-  failureText,
-  type FailureOutcome,
-  type FailureResult,
-} from '../../tools/verify/rehearsal/failures/failure-result.ts'
+import type { FailureOutcome, FailureResult } from '../../tools/verify/rehearsal/failures/failure-result.ts'
+import { failureText } from '../../config/catalogue/failures.ts'
 
 const BUILT_IN =
   'This result applies only to the built-in engine. To rehearse for Apache ZooKeeper, use --engine apache.'

@@ -3,7 +3,7 @@ import { verdictOf, type AuditResult, type PromiseName } from '../audit/audit-hi
 import type { Rehearsal } from './rehearsal.ts'
 import type { ReleaseBugs } from './release-bugs.ts'
 import { ignoreName } from './request-names.ts'
-import { failureText } from './failures/failure-result.ts'
+import { failureText } from '../../../config/catalogue/failures.ts'
 
 const NAMES_SHOWN = 4
 

@@ -8,7 +8,7 @@ const PAUSE_MS = 20
 /** An ordinary client of one server. It writes and reads its own znode while a failure happens elsewhere. */
 export class Bystander {
   expiredSessions = 0
-  /** Of the last acknowledged write. */
+  /** The version after the last acknowledged write. */
   version = 0
   readonly readTimesMs: number[] = []
   readonly path: string

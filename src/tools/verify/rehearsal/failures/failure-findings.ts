@@ -1,4 +1,4 @@
-/** What the failures mean for the result of a rehearsal. */
+/** The gaps that the failures leave in the result of a rehearsal. */
 import type { PlannedChange } from '../planned-change.ts'
 import type { NotRehearsed } from '../rehearsal.ts'
 import { limitOf, logFileLimitBytes } from './failure-load.ts'

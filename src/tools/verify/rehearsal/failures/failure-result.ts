@@ -1,4 +1,4 @@
-import { FAILURES, type FailureName } from '../../../../config/catalogue/failures.ts'
+import type { FailureName } from '../../../../config/catalogue/failures.ts'
 
 /** One failure, with the old and with the new files. */
 export interface FailureResult {
@@ -23,21 +23,16 @@ export interface FailureOutcome {
   readonly lostWrites: number
   /** The clients that missed a notification. */
   readonly lostWatches: number
-  /** Of a client whose own server was not stopped. */
+  /** The longest wait of a client whose own server was not stopped. */
   readonly longestWaitMs: number
   readonly readP90Ms: number
   /** The reads after `sync`, and those that missed an acknowledged write. Absent: the failure has none. */
   readonly syncedReads?: { readonly all: number; readonly stale: number }
 }
 
-/** What the clients that cause a failure have noticed themselves. */
+/** The observations of the clients that cause a failure. */
 export interface ClientFindings extends Partial<
   Pick<FailureOutcome, 'expiredSessions' | 'lostWatches' | 'syncedReads'>
 > {
   readonly waitMs?: number
-}
-
-/** "When the leader hangs, a client waited 20 s instead of 9 s." */
-export function failureText({ name, what }: FailureResult): string {
-  return `When ${FAILURES[name].event}, ${what}.`
 }

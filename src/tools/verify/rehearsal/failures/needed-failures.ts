@@ -21,7 +21,7 @@ export interface NeededFailure {
 
 /** Some minutes of writes on a small machine. */
 const LONG_LOG_WRITES_MAX = 3_000_000
-/** Of the free disk space. */
+/** The share of the free disk space that the logs may take. */
 const LOG_SHARE_MAX = 0.7
 
 /** A failure that the new servers cannot have is left out, such as the return of a follower to a single server. */

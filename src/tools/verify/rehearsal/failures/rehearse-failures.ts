@@ -10,7 +10,7 @@ import type { FailureOutcome, FailureResult } from './failure-result.ts'
 import { obstacleOf, type NeededFailure } from './needed-failures.ts'
 import { runFailures } from './run-failures.ts'
 
-export interface FailureOptions {
+interface FailureOptions {
   /** The failures that have not ended by then count as not run. */
   readonly signal: AbortSignal
   /** A clause for those. */

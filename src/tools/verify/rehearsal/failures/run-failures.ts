@@ -43,7 +43,7 @@ const CAUSES: Readonly<Record<FailureName, Cause>> = {
 /** A client can notice the end of a server before this process does. */
 const EXIT_NOTICE_MS = 1_000
 
-export interface FailureRun {
+interface FailureRun {
   readonly change: PlannedChange
   readonly load: FailureLoad
   readonly signal: AbortSignal
