@@ -5,20 +5,17 @@
  *
  * PASS when no load gives over 25 % more than the reported capacity, by the medians of the rounds.
  */
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Readable } from 'node:stream'
 import { parseArgs } from 'node:util'
 import { median } from '../src/base/stats/quantile.ts'
-import { benchRun, MAIN } from './bench-run.ts'
+import { benchRun } from './bench-run.ts'
 import { buildLean, runLean } from './lean-generator/lean.ts'
+import { MIXED, withServers } from './running-servers.ts'
 
 const EXCESS_MAX = 1.25
 const DEPTHS: readonly number[] = [16, 64, 256, 1_024]
-const MIXED = { sessions: 16, get: 50, set: 50, valueBytes: 1_024, keys: 1_000, ratePerSecond: null }
 
 const { values } = parseArgs({
   options: {
@@ -29,11 +26,8 @@ const { values } = parseArgs({
 })
 const flags = ['--profile', values.profile, '--engine', values.engine]
 const folder = mkdtempSync(join(tmpdir(), 'zktune-capacity-'))
-const servers = spawn(process.execPath, [MAIN, 'up', '--json', ...flags], { stdio: ['ignore', 'pipe', 'inherit'] })
-const ended = once(servers, 'exit')
-try {
-  const program = buildLean(folder)
-  const hosts = await hostsIn(servers.stdout)
+const program = buildLean(folder)
+await withServers(flags, async (hosts) => {
   const lean = async (inFlight: number, seconds: number): Promise<number> =>
     (await runLean(program, hosts, { ...MIXED, inFlight, seconds, warmupSeconds: 1 })).opsPerSecond
   await lean(64, values.engine === 'apache' ? 60 : 3)
@@ -51,18 +45,4 @@ try {
   const ratio = Math.max(...seen.map(({ rates }) => median(rates))) / median(reported)
   console.log(`${ratio <= EXCESS_MAX ? 'PASS' : 'FAIL'}: the best load gives ${ratio.toFixed(2)} times the capacity`)
   process.exitCode = ratio <= EXCESS_MAX ? 0 : 1
-} finally {
-  servers.kill('SIGINT')
-  await ended
-  rmSync(folder, { recursive: true, force: true })
-}
-
-async function hostsIn(output: Readable): Promise<string> {
-  let text = ''
-  for await (const chunk of output.iterator({ destroyOnReturn: false })) {
-    text += String(chunk)
-    const hosts = /"(?:hosts|connect\w*)": ?"([^"]+)"/.exec(text)?.[1]
-    if (hosts !== undefined) return hosts
-  }
-  throw new Error('zktune up has ended without servers')
-}
+}).finally(() => rmSync(folder, { recursive: true, force: true }))

@@ -84,6 +84,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     about: 'the capacity of zktune bench, beside a load generator in C',
     load: () => import('./capacity.ts'),
   },
+  'one-answer': {
+    about: 'the capacities that bench, compare and recommend report for one file, beside a load generator in C',
+    load: () => import('./one-answer.ts'),
+  },
   'lean-generator': {
     about: 'the load generator compared with a minimal one in C',
     load: () => import('./lean-generator/main.ts'),
