@@ -180,7 +180,8 @@ function printTable(): boolean {
       const least = Math.min(...medians.slice(0, -1))
       const spread = Math.max(...medians.slice(0, -1)) / least
       const hasPassed = spread <= SPREAD_MAX && (medians.at(-1) ?? NaN) <= EXCESS_MAX * least
-      const verdict = medians.some(Number.isNaN) ? 'incomplete' : hasPassed ? 'PASS' : 'FAIL'
+      const ofComplete = hasPassed ? 'PASS' : 'FAIL'
+      const verdict = medians.some(Number.isNaN) ? 'incomplete' : ofComplete
       console.log(
         `| ${[engine, file, ...cells, Number.isNaN(spread) ? '-' : changeText(spread), verdict].join(' | ')} |`,
       )

@@ -8,13 +8,13 @@ import { throwProblems, type Problem } from '../src/base/kernel/problems.ts'
 import { THRESHOLDS } from '../src/base/stats/thresholds.ts'
 import { overlaidPlan } from '../src/plan/steps/plan-overlay.ts'
 import { needsApache } from '../src/config/catalogue/apache-support.ts'
-import { WarmJvms } from '../src/harness/trial/warm-jvms.ts'
 import { readArms } from '../src/library/compare/arm-source.ts'
 import { changeText } from '../src/base/text/numbers.ts'
 import { intervalText } from '../src/report/compare/compare-figures.ts'
 import { usualMetrics } from '../src/tools/compare/compared-metric.ts'
 import { runCompare } from '../src/tools/compare/run-compare.ts'
 import { ENGINES, type Engine } from './engines.ts'
+import { openTrialServers } from '../src/harness/trial/trial-servers.ts'
 
 /** A profile, or settings. Those that can share the JVMs of the baseline come first. */
 const CHANGES: readonly string[] = [
@@ -48,7 +48,7 @@ const { values } = parseArgs({
     pairs: { type: 'string', default: '4' },
   },
 })
-await using jvms = new WarmJvms()
+await using servers = openTrialServers('warm-jvms')
 for (const engine of ENGINES.filter((each) => each === (values.engine ?? each))) {
   for (const change of CHANGES.filter((each) => values.only?.some((part) => each.includes(part)) ?? true))
     console.log(`${engine.padEnd(9)}${change.padEnd(40)} ${await effectOf(change, engine)}`)
@@ -75,7 +75,7 @@ async function effectOf(change: string, engine: Engine): Promise<string> {
       failover: false,
       acrossDurability: true,
     },
-    engine === 'apache' ? { jvms } : {},
+    engine === 'apache' ? { servers } : {},
   )
   const figure = comparisons[0]?.figures[0]
   if (figure === undefined || figure.ratio === null) return `failed: ${comparisons[0]?.because ?? ''}`

@@ -80,7 +80,7 @@ export async function rerunComparison(
     hasCostTrials: costs.some((own) => own.costs.some(({ metric }) => !settingMetrics.includes(metric))),
     acrossDurability: true,
     ...(sweep && { sweep: { kind: sweep.kind, axes: sweep.axes, flags: sweep.flags }, thresholds }),
-    keepsJvms: design.jvms === 'warm',
+    servers: design.jvms === 'warm' ? ('warm-jvms' as const) : ('new' as const),
   }
   const compared = await runComparison({ request, failOn: [] }, resultsOf(flags), shell)
   const { result } = compared

@@ -10,6 +10,7 @@ import { shortestTimeoutMs } from '../measure/run/timeouts.ts'
 import { appliedCores } from '../../plan/steps/cpu-limit.ts'
 import { KERNEL_QUOTA } from '../measure/pacing/cpu-shares.ts'
 import { heapOf } from '../../plan/model/heap.ts'
+import { SIZE_LIMITS } from '../../plan/model/size-limits.ts'
 
 const SLICES_MS: readonly number[] = [250, 500, 1_000]
 /** The queues must be full before a slice counts, which is after a fifth of its length. */
@@ -20,8 +21,7 @@ export const SLICEABLE_WAIT_MS = Math.max(...SLICES_MS) / LATENCIES_PER_SLICE
 const PAUSE_OF_TIMEOUT = 0.25
 const MEMORY_SHARE_MAX = 0.5
 const BUILTIN_SERVER_BYTES = 256 * MIB
-/** With more, a snapshot or a collection outlasts many slices. */
-const DATA_BYTES_MAX = 64 * MIB
+/** With a larger heap, a collection outlasts many slices. */
 const HEAP_BYTES_MAX = 2_048 * MIB
 /** Their clients wait for each other, also between two slices. */
 const RECIPES: readonly OperationKind[] = ['lock', 'election', 'queue', 'barrier', 'storm', 'reconnect']
@@ -60,7 +60,7 @@ function canPause(plan: RunPlan): boolean {
   return (
     workload.shape.keepCreated !== true &&
     RECIPES.every((kind) => (workload.mix[kind] ?? 0) === 0) &&
-    workload.keyCount * (meanBytes(workload.shape.valueSizes) + ZNODE_BYTES) <= DATA_BYTES_MAX &&
+    workload.keyCount * (meanBytes(workload.shape.valueSizes) + ZNODE_BYTES) <= SIZE_LIMITS.sliceableDataBytes &&
     serverBytes(plan) <= HEAP_BYTES_MAX
   )
 }

@@ -20,9 +20,7 @@ import type { ProgressListener } from '../call/caller.ts'
 import { expectedLoadMs } from '../../plan/workload/request-count.ts'
 import { repeatText } from '../../harness/measure/machine/disturbance-log.ts'
 import type { Disturbance } from '../../base/kernel/disturbance.ts'
-
-/** Time of a trial besides its load: starting and ending an ensemble, and creating the znodes. */
-const TRIAL_OVERHEAD_MS = 3_000
+import { TRIAL_OVERHEAD_MS } from '../../harness/trial/trial-servers.ts'
 
 const REPEATS: Readonly<Record<VoidReason, string>> = {
   election: 'paused servers have elected a leader',
@@ -35,12 +33,13 @@ const REPEATS: Readonly<Record<VoidReason, string>> = {
 
 /** The expected duration of so many trials of each configuration, before any has run. Warm JVMs need the whole warm-up only once. */
 export function plannedMs(request: CompareRequest, blocks: number): number {
-  const { arms, metrics, keepsJvms = false, keepsEnsembles = false } = request
+  const { arms, metrics, servers } = request
   const costs = metrics.flatMap(({ name }) => findCost(name) ?? [])
-  const isWarm = keepsJvms && !costs.some(({ needsNewJvms }) => needsNewJvms === true)
+  const isWarm = servers === 'warm-jvms' && !costs.some(({ needsNewJvms }) => needsNewJvms === true)
   const steadyMs = (plan: RunPlan): number => expectedWarmupMs(metrics.every(isSize) ? withoutSteadyWarmup(plan) : plan)
   const names = costs.map(({ name }) => name)
-  const startMs = (plan: RunPlan): number => (keepsEnsembles ? stateStartMs(plan) + steadyMs(plan) - plan.warmupMs : 0)
+  const startMs = (plan: RunPlan): number =>
+    servers === 'kept' ? stateStartMs(plan) + steadyMs(plan) - plan.warmupMs : 0
   const trialMs = (plan: RunPlan): number =>
     baseMs(plan) + (isWarm ? plan.warmupMs : steadyMs(plan)) + costsMs(names, plan) - startMs(plan)
   const onceMs =
@@ -158,13 +157,13 @@ export class CompareProgress {
   }
 
   #laterPairsMs(block: number, trials: readonly TrialRecord[]): number {
-    const { length, calculated = [], keepsEnsembles = false } = this.#request
+    const { length, calculated = [], servers } = this.#request
     const sharesSnapshots =
       length.kind === 'decided' &&
       calculated.every(({ isOnlySnapshotInterval }) => isOnlySnapshotInterval === true) &&
       areCyclesLong(trials.flatMap(({ cycle }) => cycle ?? []))
     // The first pair has started the kept servers.
-    const skipped = keepsEnsembles && block > 1 ? 1 : 0
+    const skipped = servers === 'kept' && block > 1 ? 1 : 0
     const pairMs = blocksMs(trials.filter((trial) => trial.block > skipped)) / (block - skipped)
     return ((sharesSnapshots ? INTERVAL_PAIRS_MAX : mostPairs(length)) - block) * pairMs
   }

@@ -3,11 +3,9 @@ import { withAssignedLoad } from '../plan/assigned-flags.ts'
 import { DAY_MS } from '../../base/kernel/units.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import type { CompareLength } from '../../tools/compare/compare-length.ts'
-import { costsForFlag, usualCycleCosts } from '../../harness/measure/costs/planned-costs.ts'
-import { CYCLE_COSTS, CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
-import { hasCostlySnapshots } from '../../plan/model/planned-cycle.ts'
+import { costsForFlag } from '../../harness/measure/costs/planned-costs.ts'
+import { CYCLE_COSTS } from '../../harness/measure/costs/cost-metrics.ts'
 import { thisMachine } from '../../harness/measure/machine/machine-check.ts'
-import { canKeepEnsembles } from '../../harness/trial/kept-ensembles.ts'
 import { checkReleaseFlag } from '../plan/chosen-release.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -53,6 +51,7 @@ import { withCheckLoad } from '../../tools/compare/check-load.ts'
 import { haveOtherJvms } from '../../tools/compare/resource-differences.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
+import { trialMethodOf } from '../../harness/trial/trial-method.ts'
 
 const PAIRS_MAX = 1_000
 
@@ -184,7 +183,8 @@ export function remarksOf(arms: readonly Arm[]): readonly string[] {
 const FEWEST_PAIRS: CompareLength = { kind: 'decided', pairs: THRESHOLDS.pairs.verdict }
 
 function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Problem[]): CompareRequest {
-  const metrics = readMetrics(arms, flags, problems)
+  const ofLoad = readMetrics(arms, flags, problems)
+  const asked = flags.failover === true ? [...ofLoad, FAILOVER] : ofLoad
   const length = readLength(flags, problems)
   // No number of pairs gives meaning to noise.
   const isNoise = arms.length > 1 && flags.pairs === undefined && differingArms(arms).every(isUntested)
@@ -194,24 +194,28 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
     length.kind === 'decided' &&
     calculated.length > 0 &&
     calculated.every(({ isSpeedNeutral }) => isSpeedNeutral) &&
-    metrics.every(({ name }) => isOfSpeed(name) || (name === CYCLE_TAIL && flags.metric === undefined))
-  const plans = arms.map(({ plan }) => plan)
-  // Faults and the other costs change the servers, or need new ones.
-  const keepsEnsembles =
-    !isAnswered &&
-    flags.freshJvm !== true &&
-    flags.sweep === undefined &&
-    plans.some(hasCostlySnapshots) &&
-    metrics.every(({ name }) => isOfSpeed(name) || CYCLE_COSTS.some((each) => each === name)) &&
-    canKeepEnsembles(plans, thisMachine())
+    asked.every(({ name }) => isOfSpeed(name))
+  const { servers, measuresCycle } = trialMethodOf(
+    {
+      plans: arms.map(({ plan }) => plan),
+      repeatsPlans: !isAnswered && flags.sweep === undefined,
+      sparesServers: asked.every(({ name }) => isOfSpeed(name) || CYCLE_COSTS.some((each) => each === name)),
+      freshJvm: flags.freshJvm === true,
+      costs: flags.costs,
+      hasBudget: length.kind !== 'decided',
+    },
+    thisMachine(),
+  )
+  const addsCycle = measuresCycle && flags.metric === undefined && !isAnswered
+  const metrics = addsCycle ? [...withCycle(ofLoad), ...asked.slice(ofLoad.length)] : asked
   const isEqualAndSlow =
-    keepsEnsembles &&
+    servers === 'kept' &&
     length.kind === 'decided' &&
     differingArms(arms).every(({ differences }) => differences.length === 0)
   const measuredLength = isEqualAndSlow ? FEWEST_PAIRS : length
   return {
     arms: isAnswered ? arms.map(withCheckLoad) : arms,
-    metrics: isAnswered ? metrics.filter(({ name }) => name !== CYCLE_TAIL) : metrics,
+    metrics,
     calculated,
     length: isNoise || isAnswered ? { kind: 'pairs', pairs: 1 } : measuredLength,
     minEffect: readShare(flags.minEffect, problems),
@@ -226,8 +230,7 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
           )
         : [],
     acrossDurability: flags.acrossDurability === true,
-    keepsJvms: arms[0]?.plan.engine === 'apache' && flags.freshJvm !== true && !keepsEnsembles,
-    ...(keepsEnsembles && { keepsEnsembles }),
+    servers,
   }
 }
 
@@ -240,18 +243,11 @@ function calculatedChanges([first, ...others]: readonly Arm[]): readonly Calcula
   })
 }
 
-function readMetrics(
-  arms: readonly Arm[],
-  { metric, failover, costs }: CompareFlags,
-  problems: Problem[],
-): readonly ComparedMetric[] {
+function readMetrics(arms: readonly Arm[], { metric }: CompareFlags, problems: Problem[]): readonly ComparedMetric[] {
   const asked = (metric ?? []).flatMap((name) => gather(problems, () => comparedMetric(name, '--metric')) ?? [])
   const [first] = arms
   const load = first?.plan.load
   const usual = first === undefined ? [] : usualMetrics(first.plan.load, first.plan.workload.mix)
-  const hasCycle = arms.some(({ plan }) => usualCycleCosts(costs, plan).length > 0)
-  const byDefault = hasCycle ? withCycle(usual) : usual
-  const ofLoad = metric === undefined ? byDefault : asked
   for (const { name, unit } of asked) {
     if (unit !== 'us' || load?.kind !== 'closed') continue
     const what = `${name} cannot be compared with --closed: a closed loop at full load measures the queue that it creates`
@@ -262,7 +258,7 @@ function readMetrics(
       mend: 'Remove --closed, to measure latency at a fixed rate.',
     })
   }
-  return failover === true ? [...ofLoad, FAILOVER] : ofLoad
+  return metric === undefined ? usual : asked
 }
 
 function readLength({ pairs, untilConclusive, maxTime, failOn }: CompareFlags, problems: Problem[]): CompareLength {

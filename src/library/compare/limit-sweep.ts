@@ -9,7 +9,6 @@ import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import { roundTripsUs } from '../../harness/ensemble/remote/remote-ensemble.ts'
 import { foldersOf } from '../../harness/measure/result/environment.ts'
 import { checkMachine, machineRoom } from '../../harness/measure/machine/machine-check.ts'
-import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import { armLabel } from '../../tools/compare/arm-name.ts'
 import type { CompareResult, TrialRecord } from '../../tools/compare/compare-result.ts'
 import { runCompare, type CompareRequest } from '../../tools/compare/run-compare.ts'
@@ -29,6 +28,7 @@ import { findingFields } from '../../harness/measure/machine/machine-finding.ts'
 import { otherShareIn } from '../../tools/compare/trial-record.ts'
 import { CORES, largestCpuLimit } from '../../plan/steps/cpu-limit.ts'
 import { limitingMachine } from '../../harness/measure/pacing/limiting-machine.ts'
+import { openTrialServers } from '../../harness/trial/trial-servers.ts'
 
 interface LimitTask {
   readonly range: SweepRange
@@ -64,7 +64,7 @@ export async function searchLimit(
   for (const text of startNotes(plan)) progress.note(text)
   await using hosts = await openHosts(plan, caller)
   if (hosts === null) await requireEngine(plan)
-  await using jvms = first.keepsJvms === true ? new WarmJvms(hosts, (text) => progress.note(text)) : null
+  await using servers = openTrialServers(first.servers ?? 'new', hosts, (text) => progress.note(text))
   const parent = savingParent(flags.results, caller)
   const findings = await checkedMachine([plan], caller)
   const disturbances = new DisturbanceLog(signal, (disturbance) => progress.note(repeatText(disturbance, 'try')))
@@ -95,7 +95,7 @@ export async function searchLimit(
           signal,
           disturbances,
           ...(hosts && { hosts }),
-          ...(jvms && { jvms }),
+          servers,
           ...(record && { results: record.trials }),
           onProgress: (step) =>
             progress.isInteractive && progress.show({ ...step, phase: step.phase.replace(/^round 1 of 1, /, '') }),

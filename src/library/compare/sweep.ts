@@ -25,6 +25,11 @@ import { runComparison, type Compared } from './compare.ts'
 import { readSweepArms, sweepPlanOf } from './sweep-arms.ts'
 import { isSetting } from '../../plan/profiles/assignments.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { trialMethodOf } from '../../harness/trial/trial-method.ts'
+import { thisMachine } from '../../harness/measure/machine/machine-check.ts'
+
+/** Each point has few trials, and `bench` has no flag for their servers. */
+const FOR_A_CURVE = { repeatsPlans: false, sparesServers: false, freshJvm: false, costs: false, hasBudget: true }
 
 const ROUNDS = 3
 /** The noise is pooled over the points, so two rounds of so many show it as well as three rounds of five. */
@@ -161,7 +166,7 @@ export async function planSweep(given: BenchFlags, caller: Caller, problems: Pro
     failover: false,
     hasCostTrials: costsForFlag(flags.costs === true, first.plan).length > 0,
     acrossDurability: true,
-    keepsJvms: first.plan.engine === 'apache',
+    servers: trialMethodOf({ ...FOR_A_CURVE, plans: [first.plan] }, thisMachine()).servers,
     sweep: sweepPlanOf(swept, given),
     thresholds,
   } as const

@@ -50,6 +50,14 @@ const SESSION = fields({
       cachedRelease: optional(textMatching(/^\d+\.\d+\.\d+/)),
       jvm: optional(recordOf(anyOf(TEXT, listOf(TEXT)))),
       heapBytes: optional(orNull(wholeFrom(1))),
+      method: optional(
+        fields({
+          servers: oneOf(['new', 'warm-jvms', 'kept']),
+          measuresCycle: BOOLEAN,
+          measuresSaturation: BOOLEAN,
+          capacityWithinMs: orNull(TIME_MS),
+        }),
+      ),
       onSharedCores: CHANGES,
       promising: CHANGES,
       repairs: optional(listOf(fields({ name: TEXT }))),

@@ -5,6 +5,7 @@ import type { Trouble } from '../../tools/recommend/facts/recommend-facts.ts'
 import type { SettingValues } from '../../tools/recommend/facts/settings.ts'
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import type { RecommendFlags } from '../call/options.ts'
+import type { TrialMethod } from '../../harness/trial/trial-method.ts'
 
 /** Raise it when a search asks for other trials than before. */
 export const JOURNAL_VERSION = 13
@@ -47,10 +48,7 @@ export interface SearchDecisions {
   readonly heapBytes?: number | null
   /** The JVMs and the search ranges use the cores of the user's servers. Absent: they use those of the test machine. */
   readonly seesServerCores?: true
-  /** All trials share their JVMs. */
-  readonly keepsJvms?: true
-  /** See `RecommendTask`. */
-  readonly keepsEnsembles?: true
+  readonly method: TrialMethod
   /** The trials send the writes of `--average-writes`. */
   readonly hasStatedLoad?: true
   /** Absent: the wide search. */

@@ -29,14 +29,21 @@ import { byTodaysRules } from './earlier-rows.ts'
 import { checkEntries } from './journal-shapes.ts'
 import { JOURNAL_VERSION, type SearchDecisions, type Session } from './recommend-session.ts'
 import { readRecommendation } from './saved-recommendation.ts'
+import { withoutTimeLimits, type TrialMethod } from '../../harness/trial/trial-method.ts'
 
 /** Version 1 has no `began`, and the first journals of version 2 have no `keepsBudget`. */
 interface StoredSession extends Omit<Session, 'schemaVersion' | 'began'> {
   readonly schemaVersion: number
   /** The version with which the search began, if that was an earlier one. */
   readonly firstVersion?: number
-  /** `startText`: the starting file with the automatic fixes, in the first journals of version 2. `keepsServers`: only in version 2. */
-  readonly began?: Partial<SearchDecisions> & { readonly startText?: string | null; readonly keepsServers?: true }
+  readonly began?: Partial<SearchDecisions> & {
+    /** The starting file with the automatic fixes, in the first journals of version 2. */
+    readonly startText?: string | null
+    /** Before version 13, these stand for the method. `keepsServers` is `keepsJvms` in version 2. */
+    readonly keepsServers?: true
+    readonly keepsJvms?: true
+    readonly keepsEnsembles?: true
+  }
 }
 
 export interface SavedSearch extends Pick<
@@ -57,8 +64,8 @@ export interface SavedSearch extends Pick<
   readonly cachedRelease: SearchDecisions['cachedRelease']
   readonly jvm: SearchDecisions['jvm']
   readonly heapBytes: SearchDecisions['heapBytes']
-  readonly keepsJvms: boolean
-  readonly keepsEnsembles: boolean
+  /** The method that the search began with. @param todays that of a new search, for the parts that a journal lacks */
+  readonly methodOf: (todays: TrialMethod) => TrialMethod
   readonly hasStatedLoad: boolean
   readonly onSharedCores: SearchDecisions['onSharedCores']
   readonly isRaceOnly: boolean
@@ -93,6 +100,7 @@ const FIXED_BY_0_1_0: ReadonlySet<string> = new Set([
 /** Versions of the journal. */
 const FIRST_WITH_RACE = 9
 const FIRST_WITH_CPU_LIMIT = 11
+const FIRST_WITH_TIME_LIMITS = 12
 /** The default of zktune 0.1.0. */
 const WARMUP_0_1_0_MS = 2_000
 /** The default of zktune 0.1.0, which counted short trials in part. */
@@ -212,8 +220,7 @@ function migrated(session: StoredSession, entries: readonly unknown[]): Omit<Sav
     cachedRelease: recorded.cachedRelease,
     jvm: recorded.jvm,
     heapBytes: recorded.heapBytes,
-    keepsJvms: (recorded.keepsJvms ?? recorded.keepsServers) === true,
-    keepsEnsembles: recorded.keepsEnsembles === true,
+    methodOf: (todays) => recorded.method ?? earlierMethod(session, todays),
     hasStatedLoad: recorded.hasStatedLoad === true,
     onSharedCores: recorded.onSharedCores ?? [],
     isRaceOnly: recorded.isGuided === true,
@@ -226,6 +233,17 @@ function migrated(session: StoredSession, entries: readonly unknown[]): Omit<Sav
     convertedEntries: entries.flatMap((entry) => convertedJoint(entry) ?? []),
     defaultBudget: keepsBudget ? null : BUDGET_0_1_0,
   }
+}
+
+function earlierMethod(session: StoredSession, todays: TrialMethod): TrialMethod {
+  const {
+    schemaVersion,
+    firstVersion = schemaVersion,
+    began: { keepsServers, keepsJvms, keepsEnsembles } = {},
+  } = session
+  const ofJvms = (keepsJvms ?? keepsServers) === true ? 'warm-jvms' : 'new'
+  const limited = firstVersion < FIRST_WITH_TIME_LIMITS ? withoutTimeLimits(todays) : todays
+  return { ...limited, servers: keepsEnsembles === true ? 'kept' : ofJvms }
 }
 
 function settingsAsBegun(

@@ -1,11 +1,9 @@
-/** The conditions of a search's trials: their JVMs, the knobs that they leave alone, and the checks of the result. */
+/** The conditions of a search's trials: their method, the knobs that they leave alone, and the checks of the result. */
 import type { DiskModel } from '../../base/kernel/disk-model.ts'
 import { readShippedProfiles } from '../../files/profile-files.ts'
 import { plannedHardware } from '../../plan/model/hardware.ts'
 import { ProfileLibrary } from '../../plan/profiles/library.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
-import { hasLargeSnapshots } from '../../plan/model/planned-cycle.ts'
-import { canKeepEnsembles } from '../../harness/trial/kept-ensembles.ts'
 import type { RecommendingHost } from '../../tools/recommend/facts/host.ts'
 import type { SettingValues } from '../../tools/recommend/facts/settings.ts'
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
@@ -14,11 +12,14 @@ import type { SearchSpace } from '../../tools/recommend/space/search-space.ts'
 import { activitiesOf } from '../../tools/recommend/space/workload-activities.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import type { SavedSearch } from './saved-search.ts'
+import { trialMethodOf, withoutTimeLimits } from '../../harness/trial/trial-method.ts'
+import { planAtLoad, recordedRate } from '../../tools/recommend/facts/checked-load.ts'
+import { ordinaryRate } from '../../tools/recommend/race/race-tests.ts'
 
 const FAST_PROFILE = 'local-nvme'
 
 interface ConditionInputs {
-  readonly flags: Pick<RecommendFlags, 'knobs' | 'freshJvm'>
+  readonly flags: Pick<RecommendFlags, 'knobs' | 'freshJvm' | 'budget'>
   /** Null: a new search. */
   readonly resumed: SavedSearch | null
   readonly host: Pick<RecommendingHost, 'cores' | 'memoryBytes'>
@@ -32,22 +33,32 @@ export function conditionsOf(
   whole: SearchSpace,
   plan: RunPlan,
   { flags, resumed, host, isRaceOnly, promising }: ConditionInputs,
-): Pick<RecommendTask, 'space' | 'keepsJvms' | 'keepsEnsembles' | 'transfer'> {
+): Pick<RecommendTask, 'space' | 'method' | 'transfer'> {
   const fasterDisk = fasterDiskThan(plan)
-  if (resumed !== null) {
-    const { keepsJvms, keepsEnsembles, onSharedCores } = resumed
-    return { space: whole, keepsJvms, keepsEnsembles, transfer: { onSharedCores, fasterDisk } }
+  // A light load has a fixed rate too, but only the rate of the user's servers gives a snapshot cycle its length.
+  const rate = recordedRate(plan)
+  const atRate = planAtLoad(plan, 'ordinary', rate ?? ordinaryRate(null))
+  const question = {
+    plans: [atRate, atRate],
+    repeatsPlans: isRaceOnly,
+    sparesServers: true,
+    freshJvm: flags.freshJvm === true,
+    costs: rate !== null,
+    hasBudget: flags.budget !== undefined,
   }
-  const keepsJvms = plan.engine === 'apache' && flags.freshJvm !== true
+  const method = trialMethodOf(question, host)
+  if (resumed !== null) {
+    const begun = resumed.methodOf(method)
+    const transfer = { onSharedCores: resumed.onSharedCores, fasterDisk }
+    return { space: whole, method: question.hasBudget ? withoutTimeLimits(begun) : begun, transfer }
+  }
   const { space, onSharedCores } = withoutHeldKnobs(whole, plan, {
     cores: host.cores,
     asked: flags.knobs ?? [],
-    keepsJvms,
+    keepsJvms: plan.engine === 'apache' && method.servers !== 'new',
     promising,
   })
-  const keepsEnsembles =
-    isRaceOnly && flags.freshJvm !== true && hasLargeSnapshots(plan) && canKeepEnsembles([plan, plan], host)
-  return { space, keepsJvms: keepsJvms && !keepsEnsembles, keepsEnsembles, transfer: { onSharedCores, fasterDisk } }
+  return { space, method, transfer: { onSharedCores, fasterDisk } }
 }
 
 /** Null unless the plan emulates a slower disk, and writes to it. */

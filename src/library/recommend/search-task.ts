@@ -22,7 +22,6 @@ import { entrantsOf } from '../../tools/recommend/candidates/entrants.ts'
 import { KNOWN_CHANGES } from '../../tools/recommend/candidates/known-changes.ts'
 import { repairsOf } from '../../tools/recommend/decision/lint/repairs.ts'
 import { slowValueProposals } from '../../tools/recommend/decision/lint/slow-values.ts'
-import { hasLargeSnapshots } from '../../plan/model/planned-cycle.ts'
 import { parseBudget, type Budget } from '../../tools/recommend/facts/budget.ts'
 import type { FixedStart } from '../../tools/recommend/facts/fixed-start.ts'
 import type { RecommendingHost } from '../../tools/recommend/facts/host.ts'
@@ -60,8 +59,6 @@ import { planFor, planForTrials } from '../plan/planner.ts'
 import type { AppliedSetting } from '../call/caller.ts'
 import { systemRelease } from '../../harness/ensemble/apache/find-zookeeper.ts'
 
-/** With a large tree, one such change and the closing checks take about ten minutes, so a run ends within fifteen. */
-const CAPACITY_WITHIN_MS = 300_000
 /** The default budget. The spare trials are for the candidates that the first trial adds. */
 const BUDGET_TRIALS = { least: 80, spare: 48, each: 16 }
 const NO_CHOICES = { choices: [], dropped: [] } as const
@@ -298,13 +295,11 @@ export function withCandidates(task: RecommendTask, { flags, resumed }: Recommen
     BUDGET_TRIALS.least,
     BUDGET_TRIALS.spare + BUDGET_TRIALS.each * entrantsOf(candidates, plan, null).filter(needsPairs).length,
   )
-  const isLarge = resumed === null ? task.isRaceOnly === true && hasLargeSnapshots(plan) : task.keepsEnsembles === true
   if (unknown === undefined)
     return {
       ...task,
       candidates,
       budget: hasOwnBudget ? task.budget : { kind: 'trials', count },
-      ...(isLarge && flags.budget === undefined && { capacityWithinMs: CAPACITY_WITHIN_MS }),
     }
   throw new ZktuneError('UsageConflict', {
     where: ACCEPT_FLAG,
@@ -314,7 +309,7 @@ export function withCandidates(task: RecommendTask, { flags, resumed }: Recommen
 }
 
 export function decisionsOf({
-  task: { space, plan, todayPlan, keepsJvms, keepsEnsembles, isRaceOnly, transfer, repairs = [], promising = [] },
+  task: { space, plan, todayPlan, method, isRaceOnly, transfer, repairs = [], promising = [] },
   startFixes,
 }: PreparedSearch): SearchDecisions {
   const cachedRelease = selectedRelease(plan)
@@ -324,8 +319,7 @@ export function decisionsOf({
     ...((plan.cores ?? plan.runtime) !== undefined && { seesServerCores: true }),
     ...(todayPlan && { pricesTargets: true }),
     ...(plan.clients.tls === 'none' ? {} : { hasDemandedTls: true }),
-    ...(keepsJvms === true ? { keepsJvms: true } : {}),
-    ...(keepsEnsembles === true && { keepsEnsembles }),
+    method,
     ...(hasStatedLoad(plan) && { hasStatedLoad: true }),
     ...(isRaceOnly === true ? { isGuided: true } : {}),
     onSharedCores: transfer?.onSharedCores ?? [],

@@ -22,7 +22,7 @@ import { appliedFixText } from '../../tools/recommend/facts/fixed-start.ts'
 import { withoutNames } from '../../tools/recommend/facts/recommend-facts.ts'
 import { withoutTargets } from '../../tools/recommend/facts/security-target.ts'
 import type { RaceRow } from '../../tools/recommend/race/row.ts'
-import { expectedClosingMs, surveyMsOf } from '../../tools/recommend/run/expected-duration.ts'
+import { surveyMsOf } from '../../tools/recommend/run/expected-duration.ts'
 import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import { runTrials } from '../../tools/recommend/run/run-trials.ts'
 import { candidatesOf } from '../../tools/recommend/run/task-candidates.ts'
@@ -43,6 +43,7 @@ import { renewJournal } from './saved-search.ts'
 import { decisionsOf, onHosts, taskOf, withCandidates, type SearchSources } from './search-task.ts'
 import { openingNote, TuningProgress } from './tuning-progress.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
+import { expectedAfterMs } from '../../tools/recommend/run/stages.ts'
 
 /** Written by zktune 0.1.0. */
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'
@@ -157,8 +158,9 @@ async function search(
   const noted = { ...task.plan, remarks: task.plan.remarks.map(short), gaps: gapsOf(task.plan).map(short) }
   for (const text of startNotes(noted)) progress.note(text)
   if (task.plan.warmupLimitMs !== undefined && scopeOf(task) === 'whole') {
-    const each = task.keepsEnsembles === true ? 'The first trial of each configuration' : 'Each trial'
-    const who = task.keepsJvms === true ? 'The first trial warms up the JVMs' : `${each} warms up the servers`
+    const each = task.method.servers === 'kept' ? 'The first trial of each configuration' : 'Each trial'
+    const who =
+      task.method.servers === 'warm-jvms' ? 'The first trial warms up the JVMs' : `${each} warms up the servers`
     progress.note(`${who} until they are steady, usually for 30 to 60 s. The budget includes this time.`)
   }
   const noteOthers = lateProgramsNote(machineFindings, caller)
@@ -167,8 +169,8 @@ async function search(
     progress,
     metricName(task.objective.metric),
     task.budget,
-    () => expectedClosingMs(task, rows),
-    task.isForProduction === true && task.capacityWithinMs !== undefined ? surveyMsOf(task.plan) : undefined,
+    () => expectedAfterMs('trials', task, rows),
+    task.isForProduction === true && task.method.capacityWithinMs !== null ? surveyMsOf(task.plan) : undefined,
   )
   try {
     return await runTrials(task, {

@@ -9,7 +9,6 @@ import { minutesArgument, wholeMs, type Budget } from '../../tools/recommend/fac
 import { scopeOf, usefulBudgetMs, wholeBudgetMs } from '../../tools/recommend/run/time-plan.ts'
 import type { PricingStep } from '../../tools/recommend/facts/security-target.ts'
 import { gainIn, type RaceRow } from '../../tools/recommend/race/row.ts'
-import { expectedRunMs } from '../../tools/recommend/run/expected-duration.ts'
 import type { RecommendTask, TuningStage } from '../../tools/recommend/run/recommend-task.ts'
 import { changedKeys, type Configuration } from '../../tools/recommend/space/configuration-space.ts'
 import { valueText } from '../../tools/recommend/trials/metric-effect.ts'
@@ -18,6 +17,7 @@ import { timeBudgetMs, USEFUL_TRIALS_MIN } from '../../tools/recommend/trials/tr
 import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trials/trial-log.ts'
 import { figuresText } from '../../tools/recommend/trials/worth.ts'
 import type { ProgressListener } from '../call/caller.ts'
+import { expectedRunMs } from '../../tools/recommend/run/stages.ts'
 
 const SHOWN_FOR = {
   ...METRICS_OF,

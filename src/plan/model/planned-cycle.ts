@@ -2,16 +2,15 @@
  * A snapshot cycle lasts from one snapshot of a server to its next. A large snapshot delays requests, so a short run that falls between
  * two of them reports a tail latency that clients never get. This file decides before the run whether that matters.
  */
-import { MIB } from '../../base/kernel/units.ts'
 import type { RunPlan } from './plan.ts'
 import { writeShareOf } from './read-or-write.ts'
 import { fullLogTransactions } from '../../advice/sizing/disk-use.ts'
 import { loggedWriteBytes } from '../workload/load/workload-detail.ts'
 import { plannedStorage } from './planned-storage.ts'
 import { snapshotBytesOf } from './state-size.ts'
+import { SIZE_LIMITS } from './size-limits.ts'
 
-/** A smaller snapshot is written within the usual tail of a synced write. */
-export const LARGE_SNAPSHOT_BYTES = 16 * MIB
+export const LARGE_SNAPSHOT_BYTES = SIZE_LIMITS.delayingSnapshotBytes
 /** The settings that decide how often a server writes a snapshot. */
 export const INTERVAL_KEYS: readonly string[] = ['snapCount', 'snapSizeLimitInKb']
 /** Less time in snapshots cannot move the p99.9. */

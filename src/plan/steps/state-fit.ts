@@ -10,6 +10,7 @@ import {
   type StateScale,
 } from '../model/server-state.ts'
 import { afterLoss, liveHeapOf, snapshotBytesOf } from '../model/state-size.ts'
+import { SIZE_LIMITS } from '../model/size-limits.ts'
 
 /** The resources of one server, after the other servers of its machine have their part. */
 export interface ServerRoom {
@@ -25,10 +26,6 @@ type FullState = StateScale['full']
 const MEMORY_SHARE = 0.8
 /** With less heap for the live data, a test would measure only the collector. */
 const LEAST_HEAP_PER_LIVE = 1.5
-/** A server needs most of its memory without any state, so one below this size is not scaled down for memory. */
-export const SMALL_LIVE_BYTES = 64 * MIB
-/** The default heap of Apache, 1,000 MiB, is large enough up to here. */
-const DEFAULT_HEAP_LIVE_BYTES = 400 * MIB
 /** The prepared snapshot, the server's copy, and two that it writes itself. */
 const SNAPSHOTS_ON_DISK = 4
 /** Files of a server besides its connections. */
@@ -67,7 +64,9 @@ export function equallyScaled(plans: readonly RunPlan[]): readonly RunPlan[] {
 function limitExceeded(state: FullState, servers: number, room: ServerRoom): StateLimit | null {
   const liveBytes = liveHeapOf(state, servers)
   const heapBytes = LEAST_HEAP_PER_LIVE * liveBytes + WORKING_BYTES
-  if (liveBytes > SMALL_LIVE_BYTES && memoryFor(heapBytes) > MEMORY_SHARE * room.memoryBytes) return 'memory'
+  // A server needs most of its memory without any state, so a small one is not scaled down for memory.
+  if (liveBytes > SIZE_LIMITS.noticeableLiveBytes && memoryFor(heapBytes) > MEMORY_SHARE * room.memoryBytes)
+    return 'memory'
   if (SNAPSHOTS_ON_DISK * snapshotBytesOf(state) > (room.diskBytes ?? Infinity)) return 'disk space'
   if (afterLoss(state.idleSessions, servers) + OTHER_FILES > (room.openFiles ?? Infinity)) return 'open files'
   const isSupported =
@@ -117,7 +116,7 @@ function withHeap(plan: RunPlan, room: ServerRoom): RunPlan {
   const { state } = plan
   if (state === undefined) return plan
   const liveBytes = liveHeapOf(state, plan.voters + plan.observers)
-  if (liveBytes <= DEFAULT_HEAP_LIVE_BYTES) return plan
+  if (liveBytes <= SIZE_LIMITS.defaultHeapLiveBytes) return plan
   const mostBytes = Math.floor(heapWithin(MEMORY_SHARE * room.memoryBytes) / MIB) * MIB
   return { ...plan, state: { ...state, heapBytes: Math.min(heapFor(liveBytes), mostBytes) } }
 }

@@ -16,6 +16,7 @@ import { failingOf, sideErrorsText } from './side-errors.ts'
 import type { CalculatedChange } from './calculated-change.ts'
 import { staleSideOf, type StaleSide } from './side-answers.ts'
 import { staleAnswersText } from '../experiment/stale-text.ts'
+import type { ServerReuse } from '../../harness/trial/trial-servers.ts'
 
 export interface Compared {
   /** The baseline first. */
@@ -28,7 +29,7 @@ export interface Compared {
   /** The labels of the configurations that never ran in the JVMs of the baseline. */
   readonly inOtherJvms?: readonly string[]
   /** See `CompareRequest`. */
-  readonly keepsEnsembles?: boolean
+  readonly servers?: ServerReuse
 }
 
 type JudgedFigure = ComparedMetric &
@@ -37,7 +38,7 @@ type JudgedFigure = ComparedMetric &
 
 /** The metrics of each configuration besides the baseline. All of them are judged together. */
 export function judgeMetrics(
-  { arms: [first, ...others], metrics, minEffect, calculated, inOtherJvms = [], keepsEnsembles = false }: Compared,
+  { arms: [first, ...others], metrics, minEffect, calculated, inOtherJvms = [], servers }: Compared,
   trials: readonly TrialRecord[],
 ): readonly (readonly JudgedFigure[])[] {
   assert(first !== undefined, 'a comparison has a baseline')
@@ -45,7 +46,7 @@ export function judgeMetrics(
     metrics.map((metric) => ({
       ...metric,
       values: pairsOf(trials, first, arm, metric),
-      conditions: { ...conditionsOf([first, arm], trials, inOtherJvms), hasKeptServers: keepsEnsembles },
+      conditions: { ...conditionsOf([first, arm], trials, inOtherJvms), hasKeptServers: servers === 'kept' },
     })),
   )
   const judged = judgePairs(

@@ -132,7 +132,7 @@ export class CompareLog {
         ...compareNotes(arms, metrics, this.#trials, pairs),
         ...unreachedLimitNotes(comparedArms, this.#trials),
         ...voidNotes(this.#voided),
-        ...this.#jvmUse.notes(arms, run.jvmProblems, this.#request.keepsEnsembles === true),
+        ...this.#jvmUse.notes(arms, run.jvmProblems, this.#request.servers),
       ],
       trials: this.#trials,
       ...(this.#voided.length > 0 && { voided: this.#voided }),

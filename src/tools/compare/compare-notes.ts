@@ -19,10 +19,10 @@ import type { CompareNote, TrialRecord, VoidedPair } from './compare-result.ts'
 import { GC_PAUSES_MIN } from '../../harness/measure/run/gc-pauses.ts'
 import { plannedDurability } from '../../harness/measure/result/environment.ts'
 import { haveOtherJvms } from './resource-differences.ts'
-import { SMALL_LIVE_BYTES } from '../../plan/steps/state-fit.ts'
 import { meanBytes } from '../../plan/workload/value-sizes.ts'
 import { settingsOf } from '../../plan/steps/plan-settings.ts'
 import { liveHeapOf } from '../../plan/model/state-size.ts'
+import { SIZE_LIMITS } from '../../plan/model/size-limits.ts'
 
 /** Fewer blocks do not show a drift. */
 const DRIFT_BLOCKS_MIN = 6
@@ -167,7 +167,7 @@ function costNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): readon
 function smallTreeNotes(arms: readonly Arm[]): readonly CompareNote[] {
   const isSmall = ({ plan: { state, voters, observers, workload } }: Arm): boolean =>
     workload.keyCount * meanBytes(workload.shape.valueSizes) + (state ? liveHeapOf(state, voters + observers) : 0) <=
-    SMALL_LIVE_BYTES
+    SIZE_LIMITS.noticeableLiveBytes
   if (!haveOtherJvms(arms) || !arms.every(isSmall)) return []
   const text =
     'garbage collectors hardly differ with a tree as small as this one. Fix: give the size of your tree with --tree or --from.'

@@ -30,7 +30,7 @@ const FAILURES_MAX = 3
 
 export function experimentOf<Result extends TrialResult>(
   { arms, metrics, sweep, thresholds = [] }: CompareRequest,
-  given: Pick<ExperimentTask<Arm, Result>, 'machine' | 'keepsJvms' | 'rule'>,
+  given: Pick<ExperimentTask<Arm, Result>, 'machine' | 'servers' | 'rule'>,
 ): Experiment<Arm, Result> {
   const [first] = arms
   if (first === undefined) throw new RangeError('a comparison needs at least one configuration')

@@ -12,6 +12,7 @@ import type { ComparedMetric } from './compared-metric.ts'
 import type { SweepPlan } from './sweep/sweep-result.ts'
 import type { CalculatedChange } from './calculated-change.ts'
 import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import type { ServerReuse } from '../../harness/trial/trial-servers.ts'
 
 export interface CompareRequest {
   /** At least two, with plans that have the same seed and load. */
@@ -30,10 +31,8 @@ export interface CompareRequest {
   readonly settingMetrics?: readonly string[]
   /** Allows configurations with different durability. */
   readonly acrossDurability: boolean
-  /** Restarts Apache ZooKeeper inside warm JVMs. Default false. */
-  readonly keepsJvms?: boolean
-  /** Each configuration keeps one running ensemble for all its trials. Default false. */
-  readonly keepsEnsembles?: boolean
+  /** See `trialMethodOf`. Default `new`. */
+  readonly servers?: ServerReuse
   /** Present if the configurations are the points of a sweep. A failed one then does not end the others. */
   readonly sweep?: SweepPlan
   /** Judged for each trial. Default: none. */

@@ -2,6 +2,7 @@ import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { Arm } from './arm.ts'
 import { armName, compareLabels } from './arm-name.ts'
 import type { CompareNote } from './compare-result.ts'
+import type { ServerReuse } from '../../harness/trial/trial-servers.ts'
 
 /** Which processes have run the trials of a comparison. */
 const KEPT_ENSEMBLES =
@@ -31,8 +32,8 @@ export class JvmUse {
   }
 
   /** @param problems see `WarmJvms` */
-  notes(arms: readonly Arm[], problems: Iterable<string>, keepsEnsembles: boolean): readonly CompareNote[] {
-    if (keepsEnsembles) return [{ kind: 'jvms', text: KEPT_ENSEMBLES }]
+  notes(arms: readonly Arm[], problems: Iterable<string>, servers: ServerReuse | undefined): readonly CompareNote[] {
+    if (servers === 'kept') return [{ kind: 'jvms', text: KEPT_ENSEMBLES }]
     const names = this.apart.map((label) => armName(arms, label))
     const text =
       `${names.join(', ')} ran in other JVMs than ${armName(arms, arms[0]?.label ?? '')}, because of JVM options or of settings that a JVM reads only once. ` +

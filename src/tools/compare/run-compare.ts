@@ -7,8 +7,6 @@ import { thisMachine, type Machine } from '../../harness/measure/machine/machine
 import { costsAmong, costsOf, type CostName } from '../../harness/measure/result/metric.ts'
 import type { RunHosts } from '../../harness/measure/run/run-hosts.ts'
 import { judge } from '../../harness/measure/result/threshold.ts'
-import { KeptEnsembles } from '../../harness/trial/kept-ensembles.ts'
-import { WarmJvms } from '../../harness/trial/warm-jvms.ts'
 import type { Block, Experiment, Look, TrialResult } from '../experiment/experiment.ts'
 import type { PlannedTrial } from '../experiment/pair-method.ts'
 import { runExperiment, type TrialPlace } from '../experiment/run-experiment.ts'
@@ -34,6 +32,7 @@ import {
 import { Disturbed } from '../../base/kernel/disturbance.ts'
 import { DisturbanceLog } from '../../harness/measure/machine/disturbance-log.ts'
 import { findingFields, type MachineFinding } from '../../harness/measure/machine/machine-finding.ts'
+import { openTrialServers, type TrialServers } from '../../harness/trial/trial-servers.ts'
 
 export { checkRequest, type CompareRequest }
 
@@ -57,8 +56,8 @@ interface CompareOptions {
   readonly machine?: Machine
   /** Monotonic milliseconds. Default: those of this process. */
   readonly nowMs?: () => number
-  /** JVMs that outlive the comparison. Default: with `keepsJvms`, it has its own. */
-  readonly jvms?: WarmJvms
+  /** Servers that outlive the comparison. Default: it has its own. */
+  readonly servers?: TrialServers
   /** Called when a pair is repeated. */
   readonly onVoid?: (reason: VoidReason) => void
   /** Called for each trial that counts, after its block. */
@@ -83,12 +82,6 @@ interface Outcome extends TrialResult {
   readonly record: TrialRecord
 }
 
-/** Null: each trial gets new ones. */
-interface ReusedServers {
-  readonly jvms: WarmJvms | null
-  readonly kept: KeptEnsembles | null
-}
-
 /** New sessions get a median and no verdict, so only the first pairs measure them. */
 const CONNECTION_PAIRS = 2
 
@@ -101,11 +94,9 @@ export async function runCompare(
   tryOnce: TrialRunner = runTrial,
 ): Promise<CompareResult> {
   checkRequest(request)
-  await using own = request.keepsJvms === true && !options.jvms ? new WarmJvms(options.hosts, options.onNewJvms) : null
-  const jvms = options.jvms ?? own
-  await using kept = request.keepsEnsembles === true ? new KeptEnsembles() : null
+  await using own = openTrialServers(request.servers ?? 'new', options.hosts, options.onNewJvms)
   const notes = await hardwareNotes(request.arms)
-  const result = await new Comparison(request, options, tryOnce, { jvms, kept }).run()
+  const result = await new Comparison(request, options, tryOnce, options.servers ?? own).run()
   return { ...result, notes: [...notes, ...result.notes] }
 }
 
@@ -113,8 +104,7 @@ class Comparison {
   readonly #request: CompareRequest
   readonly #options: CompareOptions
   readonly #tryOnce: TrialRunner
-  readonly #jvms: WarmJvms | null
-  readonly #kept: KeptEnsembles | null
+  readonly #servers: TrialServers
   readonly #experiment: Experiment<Arm, Outcome>
   readonly #log: CompareLog
   readonly #disturbances: DisturbanceLog
@@ -132,20 +122,19 @@ class Comparison {
   /** Why the comparison ended early. */
   #lostHost: string | null = null
 
-  constructor(request: CompareRequest, options: CompareOptions, tryOnce: TrialRunner, { jvms, kept }: ReusedServers) {
+  constructor(request: CompareRequest, options: CompareOptions, tryOnce: TrialRunner, servers: TrialServers) {
     const { length } = request
     this.#request = request
     this.#options = options
     this.#tryOnce = tryOnce
-    this.#jvms = jvms
-    this.#kept = kept
+    this.#servers = servers
     this.#disturbances = options.disturbances ?? new DisturbanceLog(options.signal)
     this.#nowMs = options.nowMs ?? (() => performance.now())
     this.#startMs = this.#nowMs()
     this.#pairsMax = length.kind === 'conclusive' ? null : pairsLimit(length)
     this.#experiment = experimentOf(request, {
       machine: options.machine ?? thisMachine(),
-      keepsJvms: jvms !== null,
+      servers: servers.kind,
       rule: () => this.#look(),
     })
     this.#log = new CompareLog(request, this.#experiment.method)
@@ -179,7 +168,7 @@ class Comparison {
       tookMs: this.#nowMs() - this.#startMs,
       pairsMax: this.#pairsMax,
       lostHost: this.#lostHost,
-      jvmProblems: this.#jvms?.problems ?? [],
+      jvmProblems: this.#servers.problems,
       isPartial: this.#isAborted,
     })
     return {
@@ -224,7 +213,7 @@ class Comparison {
           }),
         )
         // The costs can include the loss of a server.
-        await this.#kept?.keepOnly(this.#kept.names.filter((name) => name !== arm.label))
+        await this.#servers.keepOnly(this.#servers.running().filter((name) => name !== arm.label))
         const result = trial.kind === 'stopped' ? null : trial.result
         const problem = result === null && trial.kind !== 'measured' ? trial.what : null
         all.push({ arm: arm.label, costs: result === null ? [] : costsOf(result), problem })
@@ -301,10 +290,7 @@ class Comparison {
   }
 
   #runTrial(arm: Arm, block: number, plan: RunPlan, options: TrialOptions): Promise<Trial> {
-    if (this.#kept !== null) return this.#kept.run(arm.label, plan, options, this.#tryOnce)
-    if (this.#jvms === null) return this.#tryOnce(plan, options)
-    const { set, ...next } = this.#experiment.jvmsOf(arm, block)
-    return this.#jvms.run(set, plan, { ...options, ...next }, this.#tryOnce)
+    return this.#servers.run({ name: arm.label, ...this.#experiment.jvmsOf(arm, block) }, plan, options, this.#tryOnce)
   }
 
   /** @param step for the progress */

@@ -32,8 +32,6 @@ export interface ExperimentTask<Side, Result extends TrialResult> extends Method
   /** One for each side. Empty: the trials run one after the other, as they are. */
   readonly plans: readonly RunPlan[]
   readonly order: Prng
-  /** Each side keeps its running servers for all pairs. Default false. */
-  readonly keepsEnsembles?: boolean
   /** Absent: the plans have their final load. */
   readonly calibration?: {
     readonly nameOf: (side: Side) => string
@@ -95,9 +93,9 @@ export class Experiment<Side, Result extends TrialResult> {
     const failed = (side: Side): number =>
       signsOf(side).reduce((sum, signs) => sum + (signs.kind === 'measured' ? (signs.failedRequests ?? 0) : 0), 0)
     return {
-      inOtherJvms: this.#task.keepsJvms && new Set(plans.map(jvmKindOf)).size > 1,
+      inOtherJvms: this.#task.servers === 'warm-jvms' && new Set(plans.map(jvmKindOf)).size > 1,
       isSerial: plans.some(({ remote }) => remote !== null),
-      ...(this.#task.keepsEnsembles === true && { hasKeptServers: true, hasBusyCores: [baseline, other].some(isBusy) }),
+      ...(this.#task.servers === 'kept' && { hasKeptServers: true, hasBusyCores: [baseline, other].some(isBusy) }),
       fullGenerators: { baseline: isFull(baseline), other: isFull(other) },
       failing: failingSide(failed(baseline), failed(other)),
     }

@@ -22,6 +22,7 @@ import {
   throughputBasis,
   type ThroughputBasis,
 } from './throughput-basis.ts'
+import type { ServerReuse } from '../../harness/trial/trial-servers.ts'
 
 /**
  * - `election`: servers elected a leader while zktune paused them
@@ -61,7 +62,7 @@ const CORRECTIONS_MAX = 2
 export interface MethodOptions {
   readonly metrics: readonly MeasuredMetric[]
   readonly machine: Machine
-  readonly keepsJvms: boolean
+  readonly servers: ServerReuse
   /** Absent: all sides of a block take turns with each other. */
   readonly groupSize?: number | undefined
   /** Default true. */
@@ -105,7 +106,7 @@ export class PairMethod {
     {
       metrics,
       machine,
-      keepsJvms,
+      servers,
       groupSize,
       maySlice = true,
       knownLatencyMs = 0,
@@ -121,6 +122,7 @@ export class PairMethod {
     const hasCosts = metrics.some(({ name }) => name === FAILOVER_METRIC || findCost(name) !== null)
     // The points of a sweep on running servers would hold each other's znodes.
     const isShared = groupSize !== undefined && plans.some(({ remote }) => remote !== null)
+    const keepsJvms = servers === 'warm-jvms'
     this.#canSlice =
       maySlice &&
       plans.length > 1 &&

@@ -242,3 +242,30 @@ describe('a search that has made the read batch', () => {
     for (const line of lines.slice(1)) expect(kept).toContain(readRecord(JSON.parse(line))?.startedAt)
   })
 })
+
+/** Release 0.10.0 has written this journal on real servers. */
+describe('a search with a journal of version 12', () => {
+  test('keeps its result without a trial', async () => {
+    const { journal, result } = finishedSearch(12)
+    const { stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), '--json')
+    const { verdict, changes, trials } = result
+    expect(JSON.parse(stdout), stderr).toMatchObject({ verdict, changes, trials })
+    expect(readFileSync(join(folder, 'adv', 'journal.ndjson'), 'utf8')).toBe(journal)
+  })
+
+  test('goes on after an interruption, and keeps its trials', async () => {
+    const lines = finishedSearch(12).journal.split('\n').slice(0, 7)
+    const file = join(folder, 'adv', 'journal.ndjson')
+    writeFileSync(file, `${lines.join('\n')}\n`)
+    const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 10_000 }, steady: true } as const
+    vi.spyOn(realTrials, 'ensembleTrials').mockReturnValue(() =>
+      Promise.resolve({ outcome, startedAt: new Date().toISOString(), tookMs: 1_000 }),
+    )
+    const none = { kind: 'not-measured', why: 'it is a test' } as const
+    vi.spyOn(measurements, 'runFinalMeasurements').mockResolvedValue({ recovery: none, losses: none, knee: none })
+    await resumed()
+    const startsIn = (all: string[]) => all.flatMap((line) => readRecord(JSON.parse(line))?.startedAt ?? [])
+    expect(startsIn(lines)).toHaveLength(5)
+    expect(startsIn(readFileSync(file, 'utf8').trim().split('\n'))).toEqual(expect.arrayContaining(startsIn(lines)))
+  })
+})

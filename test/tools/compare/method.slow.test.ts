@@ -234,7 +234,7 @@ describe('Apache in warm JVMs', () => {
       sets.set(plan.settings, [...(sets.get(plan.settings) ?? []), set])
       return run.call(this, set, plan, ...rest)
     })
-    const changes = { keepsJvms: true, length: { kind: 'pairs', pairs: 4 } } as const
+    const changes = { servers: 'warm-jvms', length: { kind: 'pairs', pairs: 4 } } as const
     const simulated = await simulate(names, { flags: { engine: 'apache', closed: true }, changes })
     spy.mockRestore()
     const sliceMs = simulated.result.trials.at(-1)?.sliceMs

@@ -23,7 +23,7 @@ function afterThreePairs(signsOf: (side: string, block: number) => Partial<Measu
     plans: armsOf(['open', 'open']).map(({ plan }) => plan),
     metrics: [comparedMetric('all.p50', '')],
     machine: { platform: 'linux', cores: 2, memoryBytes: 2 ** 34 },
-    keepsJvms: false,
+    servers: 'new',
     order: new Prng(1),
     calibration: { nameOf: (side) => side },
     rule: ({ blocks }) => ({ sides: blocks.length < 3 ? ['a', 'b'] : [] }),

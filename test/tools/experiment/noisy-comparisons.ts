@@ -69,7 +69,7 @@ export const keptComparison =
     const asked = request(arms, {
       metrics: withCycle(atRate),
       length: { kind: 'decided', pairs: 10 },
-      keepsEnsembles: true,
+      servers: 'kept',
     })
     const trials = steppedTrials(asked, () => ({ plan: { profiles } }) => {
       const own = ofServers.get(profiles.storage) ?? 1

@@ -12,7 +12,7 @@ async function together(log: string[], seed: number, failing = ''): Promise<void
     plans: armsOf(['open', 'open'], { closed: true }).map(({ plan }) => plan),
     metrics: [],
     machine: { platform: 'linux', cores: 2, memoryBytes: 2 ** 34 },
-    keepsJvms: false,
+    servers: 'new',
     order: new Prng(seed),
     rule: ({ blocks }) => ({ sides: blocks.length === 0 ? ['a', 'b'] : [] }),
   })

@@ -12,7 +12,7 @@ export function steppedTrials(request: CompareRequest, groupOf: () => (arm: Arm)
   const trials: TrialRecord[] = []
   const experiment = experimentOf(request, {
     machine: { platform: 'linux', cores: 2, memoryBytes: 2 ** 34 },
-    keepsJvms: false,
+    servers: 'new',
     rule: ({ blocks, method }) =>
       nextLook(request, { trials, method, blocks: blocks.length, pairsMax: pairsLimit(request.length) }),
   })

@@ -51,7 +51,7 @@ async function priced(basis: ThroughputBasis, journal: object[] = [], leftMs = I
   const choices = await priceChoices(
     { baseline: readPlan({}), choices: choicesFor({}), opsPerSecond: 4_200, leftMs: () => leftMs },
     new SavedMeasurements({ append: (entry) => void journal.push(entry) }, journal),
-    { jvms: null, options: { signal: new AbortController().signal }, compare },
+    { servers: null, options: { signal: new AbortController().signal }, compare },
   )
   return { choices, comparisons: compare.mock.calls.length, screen: screenText({ ...EXAMPLE, choices }) }
 }

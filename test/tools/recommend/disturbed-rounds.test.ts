@@ -17,7 +17,7 @@ async function pairsOf(journal: object[], script: (number | Disturbed)[]): Promi
       tookMs: 1,
     })
   }
-  const servers = { keepsJvms: false, setupOf: () => null, disturbances: new DisturbanceLog() }
+  const servers = { kind: 'new' as const, setupOf: () => null, disturbances: new DisturbanceLog() }
   const log = new TrialLog({
     known: recordsIn(journal),
     run: Object.assign(run, { servers }),

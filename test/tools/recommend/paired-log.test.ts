@@ -33,7 +33,7 @@ async function pairs(canSlice: boolean, known: readonly LoggedTrial[] = [], spoi
   }
   const log = new TrialLog({
     known,
-    run: Object.assign(run, { servers: { keepsJvms: false, setupOf: () => setup } }),
+    run: Object.assign(run, { servers: { kind: 'new' as const, setupOf: () => setup } }),
     keep: (each) => void kept.push(each),
   })
   if (earlierUs > 0) await log.trial({ purpose: 'given', fraction: 1, configuration: new Map([['side', 'slow']]) })

@@ -21,6 +21,7 @@ import { DISK } from '../../report/bench/bench-example.ts'
 import { factsWith } from './facts-with.ts'
 import { outcomeOf, planWith } from './synthetic.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
+import { PLAIN_METHOD } from '../../../src/harness/trial/trial-method.ts'
 
 const TREE = { znodes: 1_000, valueBytes: 100 }
 const RETURN = { server: 2, awayMs: 2_010, missedWrites: 3_456, startMs: 420 }
@@ -53,7 +54,7 @@ export async function recommended(
   const { signal } = new AbortController()
   const isResumed = disk.exists(`${folder}/${JOURNAL_FILE}`)
   const servers = {
-    keepsJvms: true,
+    kind: 'warm-jvms' as const,
     setupOf: ({ check }: TrialRequest) => ({ plan, costs: check?.known?.costs ?? [] }),
   }
   const sliced: (TrialCheck | undefined)[] = []
@@ -71,6 +72,7 @@ export async function recommended(
       constraints: [parseThreshold('errors==0')],
       budget: { kind: 'trials', count: 20 },
       seed: 3,
+      method: PLAIN_METHOD,
       facts,
       proposals,
       host: {

@@ -13,11 +13,11 @@ import type { PointFigure, SweepPlan, SweepResult } from './sweep-result.ts'
 /** @param isThrottled the throughputs are only ratios */
 export function sweepResultOf(
   plan: SweepPlan,
-  { arms, metrics, keepsJvms = false }: Pick<CompareRequest, 'arms' | 'metrics' | 'keepsJvms'>,
+  { arms, metrics, servers }: Pick<CompareRequest, 'arms' | 'metrics' | 'servers'>,
   trials: readonly TrialRecord[],
   isThrottled: boolean,
 ): SweepResult {
-  const layout = layoutOf(plan, arms, keepsJvms)
+  const layout = layoutOf(plan, arms, servers === 'warm-jvms')
   const byMetric = metrics.map(({ name, unit }) => figuresOf(name, trials, layout, isThrottled && unit === 'ops/s'))
   const own = plan.kind === 'curve' ? arms : arms.slice(1)
   const points = pointsOf(plan.axes).map((point, index) => {

@@ -1,5 +1,4 @@
 /** The first trial decides which candidates need pairs. */
-import { MIB } from '../../../base/kernel/units.ts'
 import { rounded } from '../../../base/text/numbers.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
@@ -12,13 +11,12 @@ import type { TrialOutcome } from '../trials/trial-log.ts'
 import type { Candidate } from './candidate.ts'
 import { snapshotBytesOf } from '../../../plan/model/state-size.ts'
 import { remediesFor } from './bottleneck-remedies.ts'
+import { SIZE_LIMITS } from '../../../plan/model/size-limits.ts'
 
 export type FirstTrial = Pick<Extract<TrialOutcome, { kind: 'measured' }>, 'metrics' | 'bottleneck' | 'gcShare'>
 
 /** From this share of the time in pauses on, another heap or collector can give a gain that counts. */
 export const MUCH_GC_SHARE = 0.1
-/** With less data, no collector has won. */
-const LARGE_TREE_BYTES = 128 * MIB
 /** Another value of the user can slow down the first trial, and later trials may lack that value. */
 const USUAL_OPS_PER_SECOND = 10_000
 /** A server takes a snapshot between half of its limit and the whole. Source: SyncRequestProcessor.shouldSnapshot. */
@@ -68,11 +66,11 @@ function fitsBottleneck(
   if (needsApache === true) return false
   if (first?.bottleneck !== undefined && remediesFor(first.bottleneck).includes(name)) return true
   if (forBottleneck === 'round-trips') return plan.links.length > 0
-  return forBottleneck === 'gc' && ((first?.gcShare ?? 0) >= MUCH_GC_SHARE || hasLargeTree(plan))
+  return forBottleneck === 'gc' && ((first?.gcShare ?? 0) >= MUCH_GC_SHARE || canCollectorWin(plan))
 }
 
-function hasLargeTree({ state }: RunPlan): boolean {
-  return state !== undefined && snapshotBytesOf(state) >= LARGE_TREE_BYTES
+function canCollectorWin({ state }: RunPlan): boolean {
+  return state !== undefined && snapshotBytesOf(state) >= SIZE_LIMITS.collectorSnapshotBytes
 }
 
 /** @returns a sentence if the user's value cannot slow down a trial; else null */

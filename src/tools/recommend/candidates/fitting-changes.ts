@@ -17,10 +17,9 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import { dailyWriteRate, transactionBytesIn } from '../../../advice/sizing/demand.ts'
 import { liveHeapBytes } from '../../../advice/sizing/live-heap.ts'
 import { findCost, type CostName, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
-import { hasCostlySnapshots } from '../../../plan/model/planned-cycle.ts'
 import { hasRoomFor } from '../../sizing/fewer-snapshots.ts'
 import type { Sizing } from '../../sizing/sizing.ts'
-import { planAtLoad, recordedRate } from '../facts/checked-load.ts'
+import { recordedRate } from '../facts/checked-load.ts'
 import { keysThatNeed } from '../facts/default-values.ts'
 import type { RecommendingHost } from '../facts/host.ts'
 import { ownValueOf, valuesAfter } from '../facts/settings.ts'
@@ -47,6 +46,8 @@ export interface FittingOptions {
   /** The duration of a sync on the disk that the trials use. */
   readonly syncMs: number
   readonly host: Pick<RecommendingHost, 'cores' | 'memoryBytes'>
+  /** See `TrialMethod`. Default false. */
+  readonly measuresCycle?: boolean
   /** The metric of an objective that the user has chosen. */
   readonly objective?: string | undefined
 }
@@ -180,7 +181,10 @@ export function obstacleOf(
     : { obstacle: `the test servers run ZooKeeper ${apache?.version ?? ''}, which does not have it` }
 }
 
-function factsOf(plan: RunPlan, { syncMs, server, release, host }: FittingOptions): EnsembleFacts {
+function factsOf(
+  plan: RunPlan,
+  { syncMs, server, release, host, measuresCycle = false }: FittingOptions,
+): EnsembleFacts {
   const { workload, production, state, voters, observers } = plan
   const valueOf = (key: string): string => {
     if (key === 'jvm.heapMiB') return String(heapMiBOf(plan))
@@ -224,7 +228,7 @@ function factsOf(plan: RunPlan, { syncMs, server, release, host }: FittingOption
     logSpeed: null,
     hangWaitMs: null,
     hasRate: recordedRate(plan) !== null,
-    measuresCycle: hasCostlySnapshots(planAtLoad(plan, 'ordinary')),
+    measuresCycle,
     hasRoomFor: () => true,
   }
 }

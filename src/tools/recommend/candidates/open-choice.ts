@@ -1,10 +1,10 @@
 /** The profiles among which the user of new servers has yet to choose. */
-import { MIB } from '../../../base/kernel/units.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { ComparedFigure } from '../../compare/compare-result.ts'
 import { shareOf } from '../space/workload-activities.ts'
 import { counted } from '../../../base/text/numbers.ts'
 import { survivedFailuresOf } from '../../compare/arm.ts'
+import { SIZE_LIMITS } from '../../../plan/model/size-limits.ts'
 
 export interface OpenChoice {
   readonly concern: 'cluster' | 'storage' | 'security'
@@ -35,12 +35,11 @@ export interface PricedChoice extends OpenChoice {
 
 const SLOW_SYNC_MS = 1
 const WRITES_SHARE_MIN = 0.1
-const LARGE_TREE_BYTES = 16 * MIB
 
 /** The nearest safe alternatives to the default profiles. @param syncMs of the disk of the log */
 export function nearestChoices({ workload, voters }: RunPlan, syncMs: number): readonly OpenChoice[] {
   const hasWrites = shareOf(workload, 'writes') >= WRITES_SHARE_MIN
-  const isLarge = workload.keyCount * workload.valueSizeBytes >= LARGE_TREE_BYTES
+  const isLarge = workload.keyCount * workload.valueSizeBytes >= SIZE_LIMITS.compressibleValuesBytes
   const all: readonly (OpenChoice | false)[] = [
     voters === 3 && { concern: 'cluster', profile: 'medium-cluster', gives: 'survives 2 failures' },
     hasWrites && syncMs >= SLOW_SYNC_MS && { concern: 'storage', profile: 'batched-sync', gives: 'fewer syncs' },

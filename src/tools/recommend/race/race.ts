@@ -79,7 +79,7 @@ export class Race {
     if (
       light !== undefined &&
       this.#task.isShort !== true &&
-      log.servers?.keepsJvms === true &&
+      log.servers?.kind === 'warm-jvms' &&
       this.#rows.every(({ pairs }) => pairs.length === 0) &&
       !this.isFailing &&
       !Object.keys(candidate.settings).some(needsOtherJvm)

@@ -15,17 +15,15 @@ import { MEDIANS, SPIKES } from '../trials/tests.ts'
 import { measureCosts, pricedRow } from './measure-candidate.ts'
 import type { Comparison } from './pairs/comparison.ts'
 import type { RaceRow } from './row.ts'
+import { SIZE_LIMITS } from '../../../plan/model/size-limits.ts'
 
 /** A snapshot that falls into one of two trials would decide these. */
 const OF_ONE_REQUEST: ReadonlySet<string> = new Set([...MEDIANS, 'cpu.perRequest'])
 
-/** From this time for loading the tree on, further pairs would take most of the run. */
-const SLOW_START_MS = 10_000
-
 /** Whether the changes run the same code, and ordinary pairs would take too long. */
 export function needsShortForm({ settings, aims }: Candidate, plan: RunPlan): boolean {
   return (
-    (stateStartMs(plan) >= SLOW_START_MS || aims.some(({ metric }) => metric === SPIKES.metric)) &&
+    (stateStartMs(plan) >= SIZE_LIMITS.slowStartMs || aims.some(({ metric }) => metric === SPIKES.metric)) &&
     Object.keys(settings).every((key) => INTERVAL_KEYS.includes(key) || findKnob(key)?.isSpeedNeutral === true)
   )
 }

@@ -38,7 +38,7 @@ export async function priceChoices(
     const outcome = await saved.once(name, context.options.signal, () =>
       standIn === undefined
         ? compareChoices({ ...task, choices }, group === 'size' ? null : lightRateOf(task), context)
-        : compareChoices({ ...task, choices, baseline: standIn }, null, { ...context, jvms: null }),
+        : compareChoices({ ...task, choices, baseline: standIn }, null, { ...context, servers: null }),
     )
     priced.push(...(outcome.kind === 'measured' ? outcome.value : choices.map((each) => unpriced(each, outcome.why))))
   }

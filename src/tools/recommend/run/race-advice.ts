@@ -14,12 +14,14 @@ import type { RaceRow } from '../race/row.ts'
 import { needsShortForm } from '../race/same-code.ts'
 import type { Measured, SavedMeasurements } from '../trials/final-measurements.ts'
 import { TrialLog, type LoggedTrial, type RunTrial } from '../trials/trial-log.ts'
-import { shownCosts } from './expected-duration.ts'
+import type { CostName } from '../../../harness/measure/costs/cost-metrics.ts'
 
 interface AdviceOptions {
   readonly saved: SavedMeasurements
   /** Starts from today's plan. A trial is stopped when `leftMs` runs out. */
   readonly run: RunTrial
+  /** See `shownCosts`. */
+  readonly costs: readonly CostName[]
   readonly leftMs: () => number
   /** Whether so many short trials fit without a risk for the rehearsal. */
   readonly hasTimeToSpare: (trials: number) => boolean
@@ -74,7 +76,7 @@ async function measure(
     start: new Map(),
     isStated: false,
     hasSlo: false,
-    costs: shownCosts(plan),
+    costs: options.costs,
     opsPerSecond: null,
   }
   const budget = {

@@ -25,6 +25,7 @@ import type { SearchSpace } from '../space/search-space.ts'
 import type { Measurements } from '../trials/final-measurements.ts'
 import type { LoggedTrial, RunTrial, TrialRequest } from '../trials/trial-log.ts'
 import type { Calculate } from '../search/search-model.ts'
+import type { TrialMethod } from '../../../harness/trial/trial-method.ts'
 
 export interface RecommendTask {
   readonly facts: RecommendFacts
@@ -39,15 +40,7 @@ export interface RecommendTask {
   readonly objective: Objective
   readonly constraints: readonly Threshold[]
   readonly budget: Budget
-  /** The trials restart Apache ZooKeeper in the same JVMs, so only the first has a long warm-up. */
-  readonly keepsJvms?: boolean
-  /** With a large tree, the ensembles of the baseline and of one candidate keep running between their trials. */
-  readonly keepsEnsembles?: boolean
-  /**
-   * Present for a large tree without `--budget`. A change for peak throughput gets pairs only if the trials before it took less time, and
-   * neither the saturation point nor the alternatives for new servers are measured.
-   */
-  readonly capacityWithinMs?: number
+  readonly method: TrialMethod
   /** The verdicts of an earlier release on all its trials. They stand, and no trial runs. */
   readonly finished?: MeasuredRecommendation
   /** Absent: the result is not checked under other conditions. */

@@ -1,12 +1,9 @@
 /** Runs the trials of a recommendation, or takes them from its journal. */
 import type { Disturbance } from '../../../base/kernel/disturbance.ts'
 import { atLevel } from '../../../plan/workload/full-load.ts'
-import type { RunPlan } from '../../../plan/model/plan.ts'
 import { findingFields, usualShare } from '../../../harness/measure/machine/machine-finding.ts'
 import { FAILOVER_METRIC } from '../../../harness/measure/result/metric.ts'
 import { sessionsOfOneServer } from '../../../harness/measure/generators/session-room.ts'
-import { KeptEnsembles } from '../../../harness/trial/kept-ensembles.ts'
-import { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { advised, type DecisionInputs } from '../decision/conclusion.ts'
 import type { TrialEvidence, TrialResults } from '../decision/evidence.ts'
 import { slowValueProposals } from '../decision/lint/slow-values.ts'
@@ -35,13 +32,14 @@ import {
 import { Journal } from '../trials/journal.ts'
 import { crowdingOf, valuesOf, type LoggedTrial } from '../trials/trial-log.ts'
 import { priceChoices } from './choice-prices.ts'
-import { ADVICE_SURVEYS, expectedTrialMs } from './expected-duration.ts'
+import { expectedTrialMs, shownCosts } from './expected-duration.ts'
 import { raceAdvice } from './race-advice.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { priceTargets } from './target-price.ts'
-import { reservedForRehearsalMs, scopeOf, wholeBudgetMs, planWithinBudget } from './time-plan.ts'
+import { scopeOf, wholeBudgetMs, planWithinBudget } from './time-plan.ts'
 import {
   calibratedLoad,
+  STATED,
   checkTrials,
   deadlineOf,
   runTrialStages,
@@ -49,6 +47,10 @@ import {
   type StageContext,
   type TrialFindings,
 } from './trial-stages.ts'
+import { openTrialServers, type TrialServers } from '../../../harness/trial/trial-servers.ts'
+import { isAnswered, reservedAfterMs, STAGES, type Findings, type StageName } from './stages.ts'
+import { assert } from '../../../base/kernel/assert.ts'
+import type { TargetPrice } from '../facts/security-target.ts'
 
 /** Adds the proposals that only trials give. @throws ZktuneError Interrupted; the trials in the journal are kept */
 export async function runTrials(
@@ -57,14 +59,13 @@ export async function runTrials(
 ): Promise<DecisionInputs<TrialEvidence>> {
   const { disk, folder, session, hosts, onUnsaved } = options
   const { journal, entries } = Journal.open(disk, folder)
-  await using jvms = task.keepsJvms !== true ? null : new WarmJvms(hosts, options.onNewJvms)
-  await using kept = task.keepsEnsembles === true ? new KeptEnsembles() : null
+  await using servers = openTrialServers(task.method.servers, hosts, options.onNewJvms)
   const repeated = (): readonly Disturbance[] =>
     options.disturbances?.fields().disturbances?.filter(({ effect }) => effect === 'repeated') ?? []
   try {
     if (entries.length === 0) journal.append({ kind: 'session', ...session })
     if (onUnsaved !== undefined) journal.onFailure(onUnsaved)
-    const { evidence, ...inputs } = await runStages({ task, options, journal, entries, jvms, kept })
+    const { evidence, ...inputs } = await new RecommendationRun({ task, options, journal, entries, servers }).run()
     const disturbances = [
       ...entries.flatMap((entry) => (entry as { disturbance?: Disturbance }).disturbance ?? []),
       ...repeated(),
@@ -79,110 +80,178 @@ export async function runTrials(
   }
 }
 
-async function runStages(context: StageContext): Promise<DecisionInputs<TrialEvidence>> {
-  const { task, journal, entries, jvms } = context
-  const needed = connectionLimit(task.plan, sessionsOfOneServer(task.plan))
-  const saved = new SavedMeasurements(
-    journal,
-    [...(task.convertedEntries ?? []), ...entries],
-    context.options.disturbances,
-  )
-  const today = task.todayPlan
-  const targetPrices = today === undefined ? [] : await priceTargets({ ...task, plan: today }, saved, context.options)
-  const pricesMs = targetPrices.reduce((sum, { tookMs }) => sum + tookMs, 0)
-  const scope = scopeOf(task)
-  const start = planWithinBudget(task)
-  const { level, tookMs } = await calibratedLoad(start, saved, context)
-  const found = await runTrialStages(atLevel(start, level), startedLater(context, pricesMs + tookMs))
-  const endMs = Math.min(performance.now() + found.leftMs, deadlineOf(context))
-  const leftMs = (): number => (scope === 'none' ? 0 : endMs - performance.now())
-  // The trials have used the budget when the user comes back to accept an offer, or for the rehearsal that a short run has left out.
-  const isBack = entries.length > 0 && (task.facts.accepted.length > 0 || scope === 'short')
-  const leftForChecksMs = (): number => (isBack ? Infinity : leftMs())
-  const leftForRehearsalMs = (): number =>
-    scope === 'short' && leftForChecksMs() < rehearsalMsOf(task) ? 0 : leftForChecksMs()
-  const isFinished = task.finished !== undefined && task.finished.outlook === undefined
-  const inputsWith = (afterwards: FinalMeasurements | null): DecisionInputs<TrialEvidence> => {
-    const results = {
-      ...resultsOf(task, { ...found, afterwards, jvms }),
-      ...findingFields(context.options.machineFindings ?? [], usualShare(found.race.trials.map(crowdingOf))),
-      ...(level && { calibrationEnd: level.end }),
-      ...(targetPrices.length > 0 && { targetPrices }),
+/** @param leftMs the time that this stage may still use */
+type StageWork = (leftMs: () => number) => Promise<void>
+
+/** Does the work of each stage in `STAGES`, and collects the results. */
+class RecommendationRun implements Record<StageName, StageWork> {
+  readonly #context: StageContext
+  readonly #task: RecommendTask
+  readonly #saved: SavedMeasurements
+  /** Until the trials have ended, any change is possible. */
+  #findings: Findings = { hasChanges: true, hasSearched: true, surveyMs: 0 }
+  #targetPrices: readonly TargetPrice[] = []
+  #load = STATED
+  #found: TrialFindings | null = null
+  /** The end of the budget, by `performance.now()`. The trials count their own time, so that a resumed run repeats their requests. */
+  #endMs = Infinity
+  #afterwards: FinalMeasurements | null
+  /** Null until a stage has added to the evidence of the trials. */
+  #evidence: TrialEvidence | null = null
+
+  constructor(context: StageContext) {
+    const { task, journal, entries, options } = context
+    this.#context = context
+    this.#task = task
+    this.#saved = new SavedMeasurements(journal, [...(task.convertedEntries ?? []), ...entries], options.disturbances)
+    this.#afterwards = task.finished?.afterwards ?? null
+  }
+
+  async run(): Promise<DecisionInputs<TrialEvidence>> {
+    const task = this.#task
+    for (const { name, applies, outlastsBudget = false } of STAGES)
+      if (applies(task, this.#findings))
+        await this[name](() => this.#leftMs(outlastsBudget) - reservedAfterMs(name, task, this.#findings))
+    return this.#inputs()
+  }
+
+  async prices(): Promise<void> {
+    const plan = this.#task.todayPlan
+    if (plan !== undefined)
+      this.#targetPrices = await priceTargets({ ...this.#task, plan }, this.#saved, this.#context.options)
+  }
+
+  async calibration(): Promise<void> {
+    this.#load = await calibratedLoad(planWithinBudget(this.#task), this.#saved, this.#context)
+  }
+
+  async trials(): Promise<void> {
+    const task = this.#task
+    const spentMs = this.#targetPrices.reduce((sum, { tookMs }) => sum + tookMs, this.#load.tookMs)
+    const later = startedLater(this.#context, spentMs)
+    const found = await runTrialStages(atLevel(planWithinBudget(task), this.#load.level), later, (surveyMs) =>
+      reservedAfterMs('trials', later.task, { ...this.#findings, surveyMs }),
+    )
+    this.#found = found
+    this.#endMs =
+      scopeOf(task) === 'none' ? -Infinity : Math.min(performance.now() + found.leftMs, deadlineOf(this.#context))
+    this.#findings = {
+      hasChanges: listedChanges(advised(this.#inputs(null))).length > 0,
+      hasSearched: searchTrialsOf(found.race).length > 0 && hasWorked(found.race),
+      surveyMs: found.today?.survey?.tookMs ?? 0,
     }
+  }
+
+  async limits(leftMs: () => number): Promise<void> {
+    const { task, options, servers } = this.#context
+    const { race, starting } = this.#trials
+    const { signal, hosts } = options
+    await servers.keepOnly([])
+    this.#afterwards = await runFinalMeasurements(
+      {
+        plan: withRepairs(changedPlan(starting, madeSettings(race)), task),
+        tree: task.statedTree ?? treeOf(task.plan.workload),
+        tolerate: task.tolerate,
+        constraints: task.constraints,
+        cores: task.host.cores,
+        measuresSaturation: task.method.measuresSaturation,
+        pricesSecurity: task.facts.startFile !== null && task.todayPlan === undefined,
+      },
+      this.#saved,
+      options.measurements ?? MEASUREMENTS,
+      {
+        signal,
+        ...timeKeeper(leftMs, race.trials),
+        onProgress: (progress) => options.onFinalMeasurement?.(progress),
+        onLeftBehind: (error) => options.onLeftBehind?.(error),
+        ...(hosts && { hosts }),
+        ...(servers.opens && { opens: servers.opens }),
+      },
+    )
+  }
+
+  async advice(leftMs: () => number): Promise<void> {
+    const { task, options, servers } = this.#context
+    const { plan } = this.#trials.starting
+    const marginMs = REHEARSAL_OVERRUN * reservedAfterMs('advice', task, this.#findings)
+    this.#evidence = await raceAdvice(this.#inputs(), {
+      saved: this.#saved,
+      run: checkTrials(plan, leftMs, this.#context),
+      costs: shownCosts(plan, task.method),
+      leftMs,
+      hasTimeToSpare: (trials) => leftMs() >= trials * expectedTrialMs(plan, task) + marginMs,
+      onCandidate: ({ label }) =>
+        options.onStage?.({ kind: 'candidate', label, trials: 0, laterTrials: 0, isClosing: true }),
+      onMeasured: (row) => options.onStage?.({ kind: 'advice-measured', row }),
+      onRecord: (record) => options.onRecord?.(record, false),
+    })
+    await servers.keepOnly([])
+  }
+
+  /** No file depends on these prices, so they get only the time that is left. */
+  async choices(leftMs: () => number): Promise<void> {
+    const { evidence } = this.#inputs()
+    const { plan, race, headroom } = evidence.results
+    const { level } = this.#load
+    const choices = (this.#task.choices ?? []).map((choice) => ({
+      ...choice,
+      plan: atLevel(choice.plan, level),
+      ...(choice.builtinBaseline && { builtinBaseline: atLevel(choice.builtinBaseline, level) }),
+    }))
+    const hasServers = checkTrials(plan, leftMs, this.#context).servers !== undefined
+    if (choices.length === 0 || race.importance !== null || !hasServers) return
+    const task = { baseline: plan, choices, opsPerSecond: headroom?.opsPerSecond ?? null, leftMs }
+    const priced = await priceChoices(task, this.#saved, this.#context)
+    this.#evidence = { ...evidence, results: { ...evidence.results, choices: priced } }
+  }
+
+  /** The caller rehearses, because that needs the written files. This frees the machine, and gives it its time. */
+  async rehearsal(leftMs: () => number): Promise<void> {
+    const { evidence } = this.#inputs()
+    await this.#context.servers.renew()
+    const isLeftOut = scopeOf(this.#task) === 'short' && leftMs() < rehearsalMsOf(this.#task)
+    this.#evidence = { ...evidence, leftMs: isLeftOut ? 0 : leftMs() }
+  }
+
+  get #trials(): TrialFindings {
+    assert(this.#found !== null, 'the stage of the trials always runs')
+    return this.#found
+  }
+
+  /** The trials have used the budget when the user comes back to accept an offer, or for the rehearsal that a short run has left out. */
+  #leftMs(outlastsBudget: boolean): number {
+    const { task, entries } = this.#context
+    const isBack = entries.length > 0 && (task.facts.accepted.length > 0 || scopeOf(task) === 'short')
+    if (outlastsBudget && isBack) return Infinity
+    return this.#endMs === -Infinity ? 0 : this.#endMs - performance.now()
+  }
+
+  #inputs(afterwards = this.#afterwards): DecisionInputs<TrialEvidence> {
+    const { task, options, servers } = this.#context
+    const found = this.#trials
+    const { level } = this.#load
+    const results = {
+      ...resultsOf(task, { ...found, afterwards, servers }),
+      ...findingFields(options.machineFindings ?? [], usualShare(found.race.trials.map(crowdingOf))),
+      ...(level && { calibrationEnd: level.end }),
+      ...(this.#targetPrices.length > 0 && { targetPrices: this.#targetPrices }),
+    }
+    const needed = connectionLimit(task.plan, sessionsOfOneServer(task.plan))
     const proposals = [...measuredProposals(task, results, needed), ...withRows(task.proposals, results, task.facts)]
     return {
       facts: task.facts,
       proposals: [...proposals, ...slowValueProposals(task.facts, proposals, found.race.rows)],
-      evidence: {
+      evidence: this.#evidence ?? {
         kind: 'trials',
         results,
         advices: [],
         starting: found.starting,
         pinnedKeys: task.space.pinned.map(({ key }) => key),
-        isFinished,
-        leftMs: leftForChecksMs(),
+        isFinished: isAnswered(task),
+        leftMs: this.#leftMs(true),
       },
     }
   }
-  const hasChanges = listedChanges(advised(inputsWith(null))).length > 0
-  const rehearsalMs = hasChanges ? reservedForRehearsalMs(task) : 0
-  const reservedMs = rehearsalMs + (hasChanges ? ADVICE_SURVEYS * (found.today?.survey?.tookMs ?? 0) : 0)
-  const inputs = inputsWith(await measureFinalConfiguration(found, saved, () => leftMs() - reservedMs, context))
-  if (isFinished) return inputs
-  const leftForAdviceMs = (): number => leftForChecksMs() - rehearsalMs
-  const checked = await raceAdvice(inputs, {
-    saved,
-    run: checkTrials(found.starting.plan, leftForAdviceMs, context),
-    leftMs: leftForAdviceMs,
-    hasTimeToSpare: (trials) =>
-      leftForAdviceMs() >= trials * expectedTrialMs(found.starting.plan, task) + REHEARSAL_OVERRUN * rehearsalMs,
-    onCandidate: (candidate) =>
-      context.options.onStage?.({
-        kind: 'candidate',
-        label: candidate.label,
-        trials: 0,
-        laterTrials: 0,
-        isClosing: true,
-      }),
-    onMeasured: (row) => context.options.onStage?.({ kind: 'advice-measured', row }),
-    onRecord: (record) => context.options.onRecord?.(record, false),
-  })
-  await context.kept?.keepOnly([])
-  const asMeasured = (plan: RunPlan): RunPlan => atLevel(plan, level)
-  const results = await withChoices(checked.results, { asMeasured, leftMs, saved }, context)
-  await jvms?.renew()
-  return { ...inputs, evidence: { ...checked, results, leftMs: leftForRehearsalMs() } }
-}
-
-interface ChoiceConditions {
-  /** Gives a plan the calibrated load of the trials. */
-  readonly asMeasured: (plan: RunPlan) => RunPlan
-  readonly leftMs: () => number
-  readonly saved: SavedMeasurements
-}
-
-/** No file depends on these prices, so they get only the time that is left. */
-async function withChoices(
-  results: TrialResults,
-  { asMeasured, leftMs, saved }: ChoiceConditions,
-  context: StageContext,
-): Promise<TrialResults> {
-  const { plan, race, headroom } = results
-  const choices = (context.task.choices ?? []).map((choice) => ({
-    ...choice,
-    plan: asMeasured(choice.plan),
-    ...(choice.builtinBaseline && { builtinBaseline: asMeasured(choice.builtinBaseline) }),
-  }))
-  if (
-    choices.length === 0 ||
-    context.task.capacityWithinMs !== undefined ||
-    race.importance !== null ||
-    searchTrialsOf(race).length === 0 ||
-    checkTrials(plan, leftMs, context).servers === undefined
-  )
-    return results
-  const task = { baseline: plan, choices, opsPerSecond: headroom?.opsPerSecond ?? null, leftMs }
-  return { ...results, choices: await priceChoices(task, saved, context) }
 }
 
 function startedLater({ task, options, ...context }: StageContext, ms: number): StageContext {
@@ -211,50 +280,17 @@ function measuredProposals(
   return [pins, ...limits.map((limit) => limitParts(limit, facts))].map((parts) => proposalOf(parts, facts.server))
 }
 
-/** Null without a search that has found a working configuration. */
-async function measureFinalConfiguration(
-  { race, starting }: TrialFindings,
-  saved: SavedMeasurements,
-  leftMs: () => number,
-  { task, options, jvms, kept }: StageContext,
-): Promise<FinalMeasurements | null> {
-  if (task.finished !== undefined) return task.finished.afterwards
-  if (searchTrialsOf(race).length === 0 || !hasWorked(race)) return null
-  const { signal, hosts } = options
-  await kept?.keepOnly([])
-  return await runFinalMeasurements(
-    {
-      plan: withRepairs(changedPlan(starting, madeSettings(race)), task),
-      tree: task.statedTree ?? treeOf(task.plan.workload),
-      tolerate: task.tolerate,
-      constraints: task.constraints,
-      cores: task.host.cores,
-      isTreeLarge: task.capacityWithinMs !== undefined,
-      pricesSecurity: task.facts.startFile !== null && task.todayPlan === undefined,
-    },
-    saved,
-    options.measurements ?? MEASUREMENTS,
-    {
-      signal,
-      ...timeKeeper(leftMs, race.trials),
-      onProgress: (progress) => options.onFinalMeasurement?.(progress),
-      onLeftBehind: (error) => options.onLeftBehind?.(error),
-      ...(hosts === undefined ? {} : { hosts }),
-      ...(jvms === null ? {} : { opens: jvms.open }),
-    },
-  )
+interface Measured extends TrialFindings, Pick<TrialResults, 'afterwards'> {
+  readonly servers: TrialServers
 }
 
-interface Findings extends TrialFindings, Pick<TrialResults, 'afterwards'> {
-  readonly jvms: WarmJvms | null
-}
-
-function resultsOf(task: RecommendTask, findings: Findings): TrialResults {
-  const { starting, objective, today, race, afterwards, jvms } = findings
+function resultsOf(task: RecommendTask, measured: Measured): TrialResults {
+  const { starting, objective, today, race, afterwards, servers } = measured
   const { plan } = starting
   const { transfer, seed, budget, statedTree, finished } = task
   const headroom = transfer && headroomOf({ plan, race }, objective, task.averageWrites)
-  const warmJvms = finished === undefined ? jvms && { problems: [...jvms.problems] } : finished.warmJvms
+  const ofServers = servers.kind === 'warm-jvms' ? { problems: [...servers.problems] } : null
+  const warmJvms = finished === undefined ? ofServers : finished.warmJvms
   return {
     startedAt: race.trials[0]?.startedAt ?? new Date().toISOString(),
     seed,

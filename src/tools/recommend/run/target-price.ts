@@ -28,9 +28,8 @@ export async function priceTargets(
   saved: SavedMeasurements,
   options: RecommendOptions,
 ): Promise<readonly TargetPrice[]> {
-  const { facts, budget } = task
-  const targets = (facts.targets ?? []).filter(({ changes, obstacle }) => changes.length > 0 && obstacle === null)
-  const limitMs = spareMs(budget) / targets.length
+  const targets = pricedTargets(task)
+  const limitMs = spareMs(task.budget) / targets.length
   const prices: TargetPrice[] = []
   for (const target of targets) {
     const outcome = await saved.once(`target ${target.name}`, options.signal, async () =>
@@ -42,13 +41,17 @@ export async function priceTargets(
   return prices
 }
 
+export function pricedTargets({ facts }: RecommendTask): readonly SecurityTarget[] {
+  return (facts.targets ?? []).filter(({ changes, obstacle }) => changes.length > 0 && obstacle === null)
+}
+
 function unpriced({ name }: SecurityTarget, problem: string, tookMs = 0): TargetPrice {
   return { name, figures: [], costs: [], ratePerSecond: null, notes: [], problem, tookMs }
 }
 
 async function compareWith(
   target: SecurityTarget,
-  { plan, keepsJvms = false }: RecommendTask,
+  { plan, method }: RecommendTask,
   limitMs: number,
   options: RecommendOptions,
 ): Promise<TargetPrice> {
@@ -71,9 +74,9 @@ async function compareWith(
   }
   onPricing?.({ kind: 'start', name: target.name })
   const result = await comparePrices(
-    { arms, metrics: usualMetrics(load), length, keepsJvms },
+    { arms, metrics: usualMetrics(load), length, servers: method.servers === 'warm-jvms' ? 'warm-jvms' : 'new' },
     limitMs,
-    { options, jvms: null },
+    { options, servers: null },
     onBlock,
   )
   const tookMs = performance.now() - startMs

@@ -40,6 +40,7 @@ export function fittingOptionsOf({
   host,
   objective,
   isForProduction,
+  method,
 }: RecommendTask): FittingOptions {
   return {
     release: releaseIn(facts),
@@ -48,6 +49,7 @@ export function fittingOptionsOf({
     pinned: space.pinned.map(({ key }) => key),
     syncMs: Math.max(plan.hardware?.disk?.syncMs ?? 0, host.disks.map(syncMsOf)[0] ?? 0),
     host,
+    measuresCycle: method.measuresCycle,
     objective: isForProduction === true ? undefined : metricName(objective.metric),
   }
 }

@@ -40,11 +40,6 @@ export function wholeBudgetMs(task: RecommendTask): number {
   return firstEffectMs(task, task.plan) + rehearsalMsOf(task)
 }
 
-/** The part of the budget that the trials leave to the rehearsal. */
-export function reservedForRehearsalMs(task: RecommendTask): number {
-  return scopeOf(task) === 'whole' ? rehearsalMsOf(task) : 0
-}
-
 /** The journal keeps the plan of the task, so a resumed run with a larger budget gets the whole warm-up. */
 export function planWithinBudget(task: RecommendTask): RunPlan {
   return scopeOf(task) === 'short' ? withShortWarmup(task.plan) : task.plan
@@ -68,7 +63,7 @@ function firstEffectMs(task: RecommendTask, plan: RunPlan): number {
 }
 
 /** 0 if each trial has its own warm-up. */
-function newJvmsMs({ keepsJvms, keepsEnsembles }: RecommendTask, plan: RunPlan): number {
-  if (keepsEnsembles === true) return newServersTrialMs(plan)
-  return keepsJvms === true ? JVM_START_MS + (plan.warmupLimitMs ?? 0) : 0
+function newJvmsMs({ method: { servers } }: RecommendTask, plan: RunPlan): number {
+  if (servers === 'kept') return newServersTrialMs(plan)
+  return servers === 'warm-jvms' ? JVM_START_MS + (plan.warmupLimitMs ?? 0) : 0
 }

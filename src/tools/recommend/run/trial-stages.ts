@@ -1,10 +1,7 @@
 /** The trials of a recommendation: today's figures, and then the race. */
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
-import { needsCalibration } from '../../../plan/workload/full-load.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { metricName } from '../../../harness/measure/result/metric.ts'
-import type { KeptEnsembles } from '../../../harness/trial/kept-ensembles.ts'
-import type { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { settingsOfAll, type Candidate } from '../candidates/candidate.ts'
 import type { TrialResults } from '../decision/evidence.ts'
 import { lessTime, type Budget } from '../facts/budget.ts'
@@ -33,18 +30,12 @@ import {
   type RunTrial,
   type TrialRequest,
 } from '../trials/trial-log.ts'
-import {
-  ADVICE_SURVEYS,
-  capacityChangeMs,
-  expectedTrialMs,
-  newServersTrialMs,
-  shownCosts,
-  surveyMsOf,
-} from './expected-duration.ts'
+import { capacityChangeMs, expectedTrialMs, newServersTrialMs, shownCosts, surveyMsOf } from './expected-duration.ts'
 import { candidatesForProduction, isOnlySlow, raceRemedies, surveyLoads, type Surveyor } from './for-production.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import { runRace } from './run-race.ts'
-import { BESIDE_TRIALS_MS, reservedForRehearsalMs, scopeOf } from './time-plan.ts'
+import { BESIDE_TRIALS_MS, scopeOf } from './time-plan.ts'
+import type { TrialServers } from '../../../harness/trial/trial-servers.ts'
 
 export interface StageContext {
   readonly task: RecommendTask
@@ -52,8 +43,7 @@ export interface StageContext {
   readonly journal: Pick<Journal, 'append'>
   /** The entries of the journal when it was opened. */
   readonly entries: readonly unknown[]
-  readonly jvms: WarmJvms | null
-  readonly kept: KeptEnsembles | null
+  readonly servers: TrialServers
 }
 
 export interface TrialFindings extends Pick<TrialResults, 'objective' | 'today' | 'race'> {
@@ -70,10 +60,17 @@ const FIXED_COST_APACHE = 0.85
 /** With fewer trials, a search cannot even compare two configurations. */
 const SEARCH_TRIALS_LEAST = 3
 
-/** @param start the plan of the starting configuration */
-export async function runTrialStages(start: RunPlan, context: StageContext): Promise<TrialFindings> {
+/**
+ * @param start the plan of the starting configuration
+ * @param laterMs the time that the later stages reserve, if today's trial with failures takes so long
+ */
+export async function runTrialStages(
+  start: RunPlan,
+  context: StageContext,
+  laterMs: (surveyMs: number) => number,
+): Promise<TrialFindings> {
   const { task, options } = context
-  const { finished, isForProduction = false, candidates = [], facts } = task
+  const { finished, isForProduction = false, candidates = [], facts, method } = task
   const space = new ConfigurationSpace(task.space, task.promising)
   const startingFor = (objective: Objective): StartingPlan => ({
     plan: { ...start, load: trialLoad(start, objective, task.constraints) },
@@ -90,6 +87,7 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
       leftMs: timeLeftIn(restOf(task.budget, recordsIn(context.entries))),
     }
   }
+  const keptMs = keptFromTrialsMs(task, laterMs(0))
   const logs: TrialLog[] = []
   const rest = (): Budget =>
     restOf(
@@ -97,14 +95,11 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
       logs.flatMap(({ all }) => all),
     )
   const leftForTodayMs = (): number =>
-    Math.min(
-      timeLeftIn(lessTime(rest(), reservedMsOf(task))),
-      deadlineOf(context) - reservedForRehearsalMs(task) - performance.now(),
-    )
+    Math.min(timeLeftIn(lessTime(rest(), keptMs)), deadlineOf(context) - laterMs(0) - performance.now())
   const onToday = checkTrials(start, leftForTodayMs, context)
   const surveyLog = openLog(onToday, context)
   logs.push(surveyLog)
-  const surveyor = surveyorOf(start, logs, task)
+  const surveyor = surveyorOf(start, logs, task, keptMs)
   const loads = isForProduction ? await surveyLoads(surveyor) : null
   const objective = loads !== null && isBusy(loads) ? parseObjective('throughput') : task.objective
   const starting = startingFor(objective)
@@ -123,7 +118,7 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
   const hasSlo = task.constraints.some(({ figure }) => figure !== 'errors')
   const isShort = scopeOf(task) === 'short'
   const hasSurveys = isForProduction && !isOnlySlow(task) && !isShort
-  const reservedMs = reservedMsOf(task) + (hasSurveys ? ADVICE_SURVEYS * surveyMsOf(start) : 0)
+  const reservedMs = keptFromTrialsMs(task, laterMs(hasSurveys ? surveyMsOf(start) : 0))
   const firstTrialMs = start.fullLoad?.kind === 'calibrated' ? expectedTrialMs(start, task) : newServersTrialMs(start)
   const leastMs = surveyLog.all.length === 0 ? firstTrialMs : SEARCH_TRIALS_LEAST * expectedTrialMs(start, task)
   const hasTime = timeLeftIn(budget) >= leastMs + reservedMs && !surveyLog.all.some(isCutByBudget)
@@ -143,9 +138,9 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
     calculate: options.calculate,
     seed: task.seed,
     plan: task.transfer === undefined && !isForProduction ? null : starting.plan,
-    costs: shownCosts(start),
+    costs: shownCosts(start, method),
     isRaceOnly: task.isRaceOnly === true,
-    capacityWithinMs: task.capacityWithinMs === undefined ? undefined : task.capacityWithinMs - surveyLog.tookMs,
+    capacityWithinMs: method.capacityWithinMs === null ? undefined : method.capacityWithinMs - surveyLog.tookMs,
     proposals: proposalsOf(space, task.host),
     candidates: loads === null ? candidates : candidatesForProduction(candidates, loads, start),
     ownValue: (key) => (facts.server === null || findKnob(key) === null ? undefined : ownValueOf(key, facts, start)),
@@ -154,10 +149,7 @@ export async function runTrialStages(start: RunPlan, context: StageContext): Pro
       before: (own: Race, entrants: readonly Candidate[]) => raceRemedies(own, entrants, surveyor, task),
     }),
     fixedCost: start.engine === 'apache' ? FIXED_COST_APACHE : FIXED_COST,
-    laterTrialMs:
-      (task.keepsJvms ?? false) || (task.keepsEnsembles ?? false) || isForProduction
-        ? expectedTrialMs(start, task)
-        : undefined,
+    laterTrialMs: method.servers !== 'new' || isForProduction ? expectedTrialMs(start, task) : undefined,
     rehearsalMs: hasTime || isForProduction ? reservedMs : Infinity,
     onStage: options.onStage,
     onRows: options.onRows,
@@ -188,11 +180,11 @@ function openLog(run: RunTrial, { options, journal, entries }: StageContext): Tr
 }
 
 /** @param logs of all stages so far. A trial goes into the last one */
-function surveyorOf(plan: RunPlan, logs: readonly TrialLog[], task: RecommendTask): Surveyor {
+function surveyorOf(plan: RunPlan, logs: readonly TrialLog[], task: RecommendTask, keptMs: number): Surveyor {
   const measure = async (test: CostTest): Promise<void> => {
     const done = logs.flatMap(({ all }) => all)
-    const request = costTest(test, { plan, costs: shownCosts(plan) }).requestOf([], 'check')
-    const rest = lessTime(restOf(task.budget, done), reservedMsOf(task))
+    const request = costTest(test, { plan, costs: shownCosts(plan, task.method) }).requestOf([], 'check')
+    const rest = lessTime(restOf(task.budget, done), keptMs)
     const usualMs = done.length === 0 ? newServersTrialMs(plan) : expectedTrialMs(plan, task)
     const fits = rest.kind === 'trials' ? rest.count > 0 : rest.ms >= (test === 'failures' ? surveyMsOf(plan) : usualMs)
     const isEmpty = ['ordinary', 'cycle', 'failures'].includes(test) && request.check?.known?.costs.length === 0
@@ -218,11 +210,10 @@ export function deadlineOf({ task: { budget }, options: { startMs = Infinity } }
   return budget.kind === 'trials' ? Infinity : startMs + budget.ms - CLOSING_MS
 }
 
-/** The time that no trial may use. */
-function reservedMsOf(task: RecommendTask): number {
+/** The time that no trial may use. @param laterMs that of the later stages */
+function keptFromTrialsMs(task: RecommendTask, laterMs: number): number {
   if (scopeOf(task) === 'none') return Infinity
-  const rehearsalMs = reservedForRehearsalMs(task)
-  return rehearsalMs === 0 && task.isForProduction !== true ? 0 : rehearsalMs + BESIDE_TRIALS_MS
+  return laterMs === 0 && task.isForProduction !== true ? 0 : laterMs + BESIDE_TRIALS_MS
 }
 
 /** Runs the trials whose check has their settings. */
@@ -239,7 +230,7 @@ function trialsOf(
   starting: StartingPlan,
   objective: Objective,
   limits: { readonly best: () => number | null; readonly leftMs: () => number },
-  { task, options, jvms, kept }: StageContext,
+  { task, options, servers }: StageContext,
 ): RunTrial {
   const { constraints, transfer } = task
   if (options.run !== undefined) return options.run
@@ -253,8 +244,7 @@ function trialsOf(
     onProgress: (request, progress) => options.onProgress?.(request, progress),
     onLeftBehind: (error) => options.onLeftBehind?.(error),
     ...limits,
-    jvms,
-    kept,
+    servers,
     fasterDisk: transfer?.fasterDisk ?? null,
     hosts: options.hosts ?? null,
   })
@@ -283,7 +273,7 @@ function bestFigure(records: readonly LoggedTrial[], { metric }: Objective): num
   return figures.length === 0 ? null : Math.max(...figures)
 }
 
-const STATED: CalibratedLoad = { level: null, tookMs: 0 }
+export const STATED: CalibratedLoad = { level: null, tookMs: 0 }
 
 /** The journal keeps the result. */
 export async function calibratedLoad(
@@ -293,8 +283,7 @@ export async function calibratedLoad(
 ): Promise<CalibratedLoad> {
   const { task, options } = context
   const hasServers = checkTrials(start, () => Infinity, context).servers !== undefined
-  if (!needsCalibration(start) || !hasServers || scopeOf(task) === 'none') return STATED
-  if (task.finished !== undefined && saved.find('calibration') === null) return STATED
+  if (!hasServers || (task.finished !== undefined && saved.find('calibration') === null)) return STATED
   const outcome = await saved.once('calibration', options.signal, () => calibrate(withRepairs(start, task), context))
   return outcome.kind === 'measured' ? outcome.value : STATED
 }

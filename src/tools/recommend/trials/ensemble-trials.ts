@@ -13,9 +13,8 @@ import { otherShareOf } from '../../../harness/measure/machine/machine-finding.t
 import { allMetrics, costsAmong, costsOf, metricName, type CostName } from '../../../harness/measure/result/metric.ts'
 import type { RunHosts } from '../../../harness/measure/run/run-hosts.ts'
 import type { Threshold } from '../../../harness/measure/result/threshold.ts'
-import { serversKeyOf, sparesServers, type KeptEnsembles } from '../../../harness/trial/kept-ensembles.ts'
+import { serversKeyOf, sparesServers } from '../../../harness/trial/kept-ensembles.ts'
 import { runTrial, type Trial, type TrialOptions, type TrialProgress } from '../../../harness/trial/trial.ts'
-import type { WarmJvms } from '../../../harness/trial/warm-jvms.ts'
 import { signsOf } from '../../experiment/trial-signs.ts'
 import { copyFacts } from '../../production/copy-facts.ts'
 import { TIME_OVER } from '../facts/budget.ts'
@@ -25,6 +24,7 @@ import { configuredPlan, withSettings, type StartingPlan } from './configured-pl
 import { latencyMetrics } from './latency-metrics.ts'
 import { withShortLists } from './short-lists.ts'
 import type { RunTrial, TrialCheck, TrialOutcome, TrialRequest } from './trial-log.ts'
+import type { TrialServers } from '../../../harness/trial/trial-servers.ts'
 
 /** The load of the starting plan measures the objective. */
 interface EnsembleTrialOptions extends StartingPlan {
@@ -39,10 +39,7 @@ interface EnsembleTrialOptions extends StartingPlan {
   readonly best: () => number | null
   /** A trial that takes longer is stopped; Infinity: no limit. */
   readonly leftMs: () => number
-  /** Null: every trial has new processes. */
-  readonly jvms: WarmJvms | null
-  /** Null: every trial starts its own servers. */
-  readonly kept: KeptEnsembles | null
+  readonly servers: TrialServers
   /** The disk of the alternative `faster-disk`. */
   readonly fasterDisk: DiskModel | null
   /** The machines of a plan with hosts; null: this one. */
@@ -64,7 +61,7 @@ const HOPELESS_AFTER_MS = 1_000
 export const FAILOVER_VOTERS_MIN = 3
 
 export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
-  const { objective, constraints, signal, keep, onProgress, onLeftBehind, best, jvms, kept, hosts } = options
+  const { objective, constraints, signal, keep, onProgress, onLeftBehind, best, servers: reused, hosts } = options
   const setupOf = (request: TrialRequest, step: string): TrialSetup => {
     const { configuration, check } = request
     const configured = configuredPlan(options, configuration, step)
@@ -105,11 +102,10 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
         onProgress: (progress) => onProgress(request, progress),
         onLeftBehind,
       }
-      const { set, ...next } = place?.jvms ?? { set: 0 }
       const measure = (): Promise<Trial> =>
-        kept === null
-          ? (jvms?.run(set, plan, { ...own, ...next }) ?? runTrial(plan, own))
-          : runBesideKept(kept, { plan: configured, failover, costs }, plan, own, {
+        reused.kind !== 'kept'
+          ? reused.run({ name: serversKeyOf(configured), ...place?.jvms }, plan, own)
+          : runBesideKept(reused, { plan: configured, failover, costs }, plan, own, {
               isPaired: place !== undefined,
               hasFailures: request.check?.known?.test === 'failures',
             })
@@ -137,9 +133,9 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
   }
   const servers: RunTrial['servers'] = {
     disturbances: options.disturbances,
-    keepsJvms: jvms !== null,
-    renewJvms: kept === null ? jvms?.renew.bind(jvms) : () => kept.keepOnly([]),
-    keepOnly: kept === null ? undefined : (plans) => kept.keepOnly(plans.map(serversKeyOf)),
+    kind: reused.kind,
+    renew: () => reused.renew(),
+    keepOnly: (plans) => reused.keepOnly(plans.map(serversKeyOf)),
     setupOf: (request) => {
       const setup = gather([], () => setupOf(request, 'trial'))
       return setup && { plan: setup.plan, costs: [...setup.costs, ...costsAmong(constraints)] }
@@ -153,7 +149,7 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
  * ensemble, which is usually the baseline. A trial with failures takes the warm ensemble of its configuration, and is its last one.
  */
 async function runBesideKept(
-  kept: KeptEnsembles,
+  kept: TrialServers,
   setup: TrialSetup,
   plan: RunPlan,
   options: TrialOptions,
@@ -162,10 +158,10 @@ async function runBesideKept(
   const name = serversKeyOf(setup.plan)
   const mayKeep = !setup.failover && sparesServers([...setup.costs, ...costsAmong(options.constraints ?? [])])
   const usesKept = mayKeep || hasFailures
-  if (!mayKeep || !isPaired) await kept.keepOnly([...kept.names.slice(0, 1), ...(usesKept ? [name] : [])])
+  if (!mayKeep || !isPaired) await kept.keepOnly([...kept.running().slice(0, 1), ...(usesKept ? [name] : [])])
   if (!usesKept) return await runTrial(plan, options)
-  const trial = await kept.run(name, plan, options)
-  if (!mayKeep) await kept.keepOnly(kept.names.filter((each) => each !== name))
+  const trial = await kept.run({ name }, plan, options)
+  if (!mayKeep) await kept.keepOnly(kept.running().filter((each) => each !== name))
   return trial
 }
 

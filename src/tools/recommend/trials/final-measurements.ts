@@ -63,8 +63,8 @@ interface FinalMeasurementsTask {
   readonly cores: number
   /** Whether the result says how to get the price of encryption. */
   readonly pricesSecurity: boolean
-  /** Leaves out the saturation point, which needs a new ensemble and its warm-up. Default false. */
-  readonly isTreeLarge?: boolean
+  /** See `TrialMethod`. Default true. */
+  readonly measuresSaturation?: boolean
 }
 
 export interface FinalMeasurementsOptions {
@@ -95,7 +95,7 @@ export const MEASUREMENTS: Measurements = {
 }
 
 export async function runFinalMeasurements(
-  { plan, tree, tolerate, constraints, cores, pricesSecurity, isTreeLarge = false }: FinalMeasurementsTask,
+  { plan, tree, tolerate, constraints, cores, pricesSecurity, measuresSaturation = true }: FinalMeasurementsTask,
   kept: SavedMeasurements,
   measurements: Measurements,
   options: FinalMeasurementsOptions,
@@ -128,7 +128,9 @@ export async function runFinalMeasurements(
       ? null
       : notMeasured(`servers and clients share ${counted(cores, 'core')}, so fewer servers look faster`)) ??
     (await inTime('losses', () => measurements.losses(plan, { lost, constraints }, limited)))
-  const forLargeTree = isTreeLarge ? notMeasured('with a large tree, it is measured only if you give a --budget') : null
+  const forLargeTree = measuresSaturation
+    ? null
+    : notMeasured('with a large tree, it is measured only if you give a --budget')
   const saturation = byHttp ?? forLargeTree ?? (await inTime('knee', () => measurements.saturation(plan, limited)))
   const security = notMeasured('to measure it, run zktune recommend again with --profile tls-client')
   return { recovery, losses, knee: saturation, ...(pricesSecurity && plan.clients.tls === 'none' && { security }) }

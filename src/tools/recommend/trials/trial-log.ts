@@ -20,6 +20,7 @@ import type { CheckedLoad } from '../facts/checked-load.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import type { Configuration } from '../space/configuration-space.ts'
 import type { CostTest } from './tests.ts'
+import type { ServerReuse } from '../../../harness/trial/trial-servers.ts'
 
 /**
  * - `given`: the starting configuration, and rule-based proposals
@@ -116,11 +117,11 @@ export interface RunTrial {
   /** Absent: unknown, so the trials run one after the other, with the load of the workload. */
   readonly servers?: {
     readonly disturbances?: DisturbanceLog | undefined
-    readonly keepsJvms: boolean
-    /** Ends the kept JVMs, so that the next trials warm up new ones. */
-    readonly renewJvms?: (() => Promise<void>) | undefined
-    /** Present if ensembles keep running between their trials. It stops those of other plans. */
-    readonly keepOnly?: ((plans: readonly RunPlan[]) => Promise<void>) | undefined
+    readonly kind: ServerReuse
+    /** Ends the kept processes, so that the next trials warm up new ones. */
+    readonly renew?: () => Promise<void>
+    /** Stops the running ensembles of other plans. */
+    readonly keepOnly?: (plans: readonly RunPlan[]) => Promise<void>
     /** @returns null for settings that a server would refuse */
     readonly setupOf: (request: TrialRequest) => { readonly plan: RunPlan; readonly costs: readonly CostName[] } | null
   }

@@ -106,7 +106,7 @@ test('the race of recommend, with equal sides that keep their own JVMs', async (
     const bias = 0.03 * normal(prng)
     const rateOf = (values: Configuration) =>
       Math.exp((values.get('heap') === '2' ? bias : 0) + (0.046 / Math.SQRT2) * normal(prng))
-    const { race, changeOf } = exactRace(new Map([['heap', '1']]), rateOf, 80, { keepsJvms: true, setupOf })
+    const { race, changeOf } = exactRace(new Map([['heap', '1']]), rateOf, 80, { kind: 'warm-jvms' as const, setupOf })
     const { effects } = await race.judge(changeOf('heap', '2'))
     return { hasVerdict: effects.some(differs), intervals: effects }
   }

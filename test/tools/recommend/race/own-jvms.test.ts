@@ -13,12 +13,12 @@ test.each([
     ['snapCount', '1'],
   ])
   const { race, log, changeOf } = exactRace(start, (values) => Number(values.get(key)), 80, {
-    keepsJvms: true,
+    kind: 'warm-jvms' as const,
     setupOf: ({ configuration }) => ({
       plan: { ...plan, apache: { zookeeperHome: null, heapBytes: Number(configuration.get('heap')) } },
       costs: [],
     }),
-    renewJvms: () => Promise.resolve(void renewals.push(log.count)),
+    renew: () => Promise.resolve(void renewals.push(log.count)),
   })
   expect((await race.judge(changeOf(key, '2'))).outcome).toBe('gain')
   expect(renewals).toEqual(Array.from({ length: count }, () => 0))

@@ -6,9 +6,8 @@ import type { LoadLevel, RunPlan } from '../../../../plan/model/plan.ts'
 import type { BenchProgress } from '../../../../harness/measure/result/bench-progress.ts'
 import type { Calibration } from '../../../../harness/measure/calibration/plateau-search.ts'
 import { thisMachine } from '../../../../harness/measure/machine/machine-check.ts'
-import { serversKeyOf, type KeptEnsembles } from '../../../../harness/trial/kept-ensembles.ts'
-import { runTrial, type TrialOptions } from '../../../../harness/trial/trial.ts'
-import type { WarmJvms } from '../../../../harness/trial/warm-jvms.ts'
+import { serversKeyOf } from '../../../../harness/trial/kept-ensembles.ts'
+import { type TrialOptions } from '../../../../harness/trial/trial.ts'
 import { Experiment, type TrialResult } from '../../../experiment/experiment.ts'
 import { runExperiment } from '../../../experiment/run-experiment.ts'
 import { changedKeys, ConfigurationSpace } from '../../space/configuration-space.ts'
@@ -16,6 +15,7 @@ import type { SearchSpace } from '../../space/search-space.ts'
 import { configuredPlan } from '../../trials/configured-plan.ts'
 import { sliceableLevel } from '../../trials/sliceable-level.ts'
 import type { PairOptions } from './price-comparison.ts'
+import type { TrialServers } from '../../../../harness/trial/trial-servers.ts'
 
 export interface CalibratedLoad {
   /** Null: no side has worked, so the workload keeps its load. */
@@ -26,14 +26,13 @@ export interface CalibratedLoad {
 interface CalibrationContext {
   readonly task: { readonly space: SearchSpace; readonly seed: number }
   readonly options: PairOptions & { readonly onCalibration?: (progress: BenchProgress) => void }
-  readonly jvms: WarmJvms | null
-  readonly kept: KeptEnsembles | null
+  readonly servers: TrialServers
 }
 
 /** A tight limit in the user's file has an early plateau, so the load must be enough for the defaults too. */
 export async function calibrate(
   start: RunPlan,
-  { task, options, jvms, kept }: CalibrationContext,
+  { task, options, servers }: CalibrationContext,
 ): Promise<CalibratedLoad> {
   const startMs = performance.now()
   const plan: RunPlan = { ...start, load: { kind: 'closed' } }
@@ -49,7 +48,7 @@ export async function calibrate(
     plans,
     metrics: [{ name: 'all.opsPerSecond', unit: 'ops/s' }],
     machine: thisMachine(),
-    keepsJvms: jvms !== null,
+    servers: servers.kind,
     maySlice: false,
     judgesThroughput: true,
     order: new Prng(task.seed).fork('calibration'),
@@ -68,14 +67,12 @@ export async function calibrate(
         onProgress: (progress) => options.onCalibration?.(progress),
         onLeftBehind: (error) => options.onLeftBehind?.(error),
       }
-      const trial = await (kept?.run(serversKeyOf(side), pilot.plan, own) ??
-        jvms?.run(0, pilot.plan, own) ??
-        runTrial(pilot.plan, own))
+      const trial = await servers.run({ name: serversKeyOf(side) }, pilot.plan, own)
       if (trial.kind === 'measured' && trial.result.calibration) found.push(trial.result.calibration)
       return { trial }
     },
   })
-  await kept?.keepOnly([serversKeyOf(plan)])
+  await servers.keepOnly([serversKeyOf(plan)])
   const { inFlight, generators } = levelOf(experiment.method.loadedPlan(plan))
   const ends = found.map((each) => (each.inFlight > inFlight ? 'bound' : each.end))
   const end = ends.find((each) => each !== 'plateau') ?? ends[0]

@@ -85,7 +85,7 @@ export class Comparison {
     const requests = [test.requestOf(this.#sides[0], purpose), test.requestOf(this.#sides[1], purpose)] as const
     const sharesJvms = this.#sharesJvms(requests)
     // JVMs get faster for minutes, so those of earlier candidates would hide a gain of a third.
-    if (!sharesJvms && isOfSpeed(requests) && this.#signs.length === 0) await log.servers?.renewJvms?.()
+    if (!sharesJvms && isOfSpeed(requests) && this.#signs.length === 0) await log.servers?.renew?.()
     await this.#warmUp(test, requests)
     // Sides that can share JVMs change them with every block, also across a pause of their series.
     const sides = sharesJvms && series.blocks % 2 === 1 ? requests.toReversed() : requests
@@ -148,8 +148,8 @@ export class Comparison {
 
   #sharesJvms(requests: readonly TrialRequest[]): boolean {
     const { servers } = this.#track.log
-    if (servers?.keepOnly !== undefined) return false
-    if (servers?.keepsJvms !== true) return true
+    if (servers?.kind === 'kept') return false
+    if (servers?.kind !== 'warm-jvms') return true
     const setups = requests.flatMap((request) => servers.setupOf(request) ?? [])
     return new Set(setups.map(({ plan }) => jvmKindOf(plan))).size <= 1
   }
@@ -159,7 +159,7 @@ export class Comparison {
     const { log, order, budget, warmTests } = this.#track
 
     if (
-      log.servers?.keepsJvms !== true ||
+      log.servers?.kind !== 'warm-jvms' ||
       !isOfSpeed(requests) ||
       warmTests.has(test.name) ||
       budget.left < TRIALS_FOR_WARM_UP

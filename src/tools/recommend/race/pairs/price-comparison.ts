@@ -3,13 +3,13 @@ import { Disturbed, endedByFailure } from '../../../../base/kernel/disturbance.t
 import { THRESHOLDS } from '../../../../base/stats/thresholds.ts'
 import { DisturbanceLog } from '../../../../harness/measure/machine/disturbance-log.ts'
 import type { RunHosts } from '../../../../harness/measure/run/run-hosts.ts'
-import type { WarmJvms } from '../../../../harness/trial/warm-jvms.ts'
 import type { CompareResult } from '../../../compare/compare-result.ts'
 import type { CompareRequest } from '../../../compare/compare-task.ts'
 import { withEvenSessions } from '../../../compare/even-sessions.ts'
 import { runCompare } from '../../../compare/run-compare.ts'
 import { withTimeLimit } from '../../facts/budget.ts'
 import type { PricingStep } from '../../facts/security-target.ts'
+import type { TrialServers } from '../../../../harness/trial/trial-servers.ts'
 
 export interface PairOptions {
   readonly signal: AbortSignal
@@ -19,7 +19,8 @@ export interface PairOptions {
 }
 
 export interface PricingContext {
-  readonly jvms: WarmJvms | null
+  /** Null: the comparison has its own. */
+  readonly servers: TrialServers | null
   readonly options: PairOptions & { readonly onPricing?: (step: PricingStep) => void }
   /** Tests pass a fake. */
   readonly compare?: typeof runCompare
@@ -31,7 +32,7 @@ export type PriceRequest = Omit<CompareRequest, 'minEffect' | 'failover' | 'acro
 export async function comparePrices(
   request: PriceRequest,
   limitMs: number,
-  { options: { signal, disturbances, hosts, onLeftBehind }, jvms, compare = runCompare }: PricingContext,
+  { options: { signal, disturbances, hosts, onLeftBehind }, servers, compare = runCompare }: PricingContext,
   onBlock: (pairs: number) => void,
 ): Promise<CompareResult | null> {
   const limited = withTimeLimit(signal, limitMs)
@@ -49,7 +50,8 @@ export async function comparePrices(
       {
         signal: limited,
         disturbances: own,
-        ...(jvms && { jvms }),
+        // Only JVMs suit other configurations.
+        ...(servers?.kind === 'warm-jvms' && { servers }),
         ...(hosts && { hosts }),
         ...(onLeftBehind && { onLeftBehind }),
         onBlock,

@@ -32,8 +32,7 @@ export async function runPairs<Side>(source: TrialLog, task: PairsTask<Side>): P
     plans: setups.length === sides.length ? setups.map(({ plan }) => plan) : [],
     metrics: setups.flatMap(({ costs }) => costs.map(costNamed)),
     machine: thisMachine(),
-    keepsJvms: servers?.keepsJvms === true,
-    keepsEnsembles: servers?.keepOnly !== undefined,
+    servers: servers?.kind ?? 'new',
     rule: (soFar) => ({ sides: nextSides(soFar) }),
   })
   await runExperiment(experiment, {

@@ -1,0 +1,58 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { GIB } from '../../../src/base/kernel/units.ts'
+import type { RecommendFlags } from '../../../src/library/call/options.ts'
+import { readFacts } from '../../../src/library/recommend/read-facts.ts'
+import { readRequest } from '../../../src/library/recommend/recommend-request.ts'
+import { JOURNAL_VERSION } from '../../../src/library/recommend/recommend-session.ts'
+import { decisionsOf, taskOf } from '../../../src/library/recommend/search-task.ts'
+import { silentShell } from '../../cli/zktune.ts'
+import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
+
+const LARGE = { engine: 'apache', tree: '1000000x200B' }
+
+async function prepared(flags: RecommendFlags, memoryBytes: number) {
+  const caller = silentShell()
+  const request = readRequest(flags, caller)
+  const host = { cores: 2, memoryBytes, roomBytes: null, cgroup: { cores: null, memoryBytes: null }, disks: [] }
+  return taskOf({ request, facts: await readFacts(request, caller), proposals: [] }, host)
+}
+
+/** The methods of a new search, and of the same search after it was resumed on a larger machine. */
+async function methodsOf(flags: RecommendFlags, memoryGiB: number, version: number, later: RecommendFlags = {}) {
+  const begun = await prepared(flags, memoryGiB * GIB)
+  const { seed, host, method } = begun.task
+  const earlier = {
+    method: undefined,
+    ...(method.servers === 'kept' && { keepsEnsembles: true }),
+    ...(method.servers === 'warm-jvms' && { keepsJvms: true }),
+  }
+  const began = { ...decisionsOf(begun), ...(version < JOURNAL_VERSION && earlier) }
+  const session = { kind: 'session', schemaVersion: version, seed, flags, ...begun.hashes, host, began }
+  const folder = folderWith({})
+  writeFileSync(join(folder, 'journal.ndjson'), `${JSON.stringify(session)}\n`)
+  return [method, (await prepared({ resume: folder, ...later }, 256 * GIB)).task.method] as const
+}
+
+describe.each([JOURNAL_VERSION, 12])('a resumed search with a journal of version %i', (version) => {
+  test.each<[RecommendFlags, number, string, boolean]>([
+    [{}, 64, 'new', false],
+    [{ engine: 'apache' }, 64, 'warm-jvms', false],
+    [LARGE, 64, 'kept', true],
+    [{ ...LARGE, averageWrites: '1000' }, 64, 'kept', true],
+    [{ ...LARGE, freshJvm: true }, 64, 'new', true],
+    [LARGE, 8, 'warm-jvms', true],
+    [{ ...LARGE, budget: '30m' }, 64, 'kept', false],
+  ])('has the method of the new one: %j with %i GiB', async (flags, memoryGiB, servers, hasTimeLimit) => {
+    const [begun, resumed] = await methodsOf(flags, memoryGiB, version)
+    expect([begun.servers, begun.capacityWithinMs !== null]).toEqual([servers, hasTimeLimit])
+    expect(begun.measuresCycle).toBe(flags.averageWrites !== undefined)
+    expect(resumed).toEqual(begun)
+  })
+
+  test('loses its time limits with a --budget', async () => {
+    const [begun, resumed] = await methodsOf(LARGE, 64, version, { budget: '1h' })
+    expect(resumed).toEqual({ ...begun, capacityWithinMs: null, measuresSaturation: true })
+  })
+})
