@@ -197,8 +197,9 @@ function judged(test: Test, family: Family, minLog: number): PairedJudgement {
   const leaning = isSmall ? 'no-difference' : direction
   const adjustedP = family.weighted.get(test) ?? 1
   const equalP = isSmall ? family.length * equivalenceP(effect, minLog) : null
-  // Unequal weights would delay the early end for every latency.
-  const lookP = equalP ?? Math.max(family.even.get(test) ?? 1, (adjustedP * alpha.look) / alpha.verdict)
+  // The throughput keeps its larger weight. But a smaller one would delay the early end for every latency.
+  const evenP = Math.max(family.even.get(test) ?? 1, (adjustedP * alpha.look) / alpha.verdict)
+  const lookP = equalP ?? Math.min(adjustedP, evenP)
   const { lowerBounds } = figure
   const isHidden =
     (lowerBounds?.baseline === true && leaning !== 'worse') || (lowerBounds?.other === true && leaning !== 'better')

@@ -22,14 +22,23 @@ async function prepared(flags: RecommendFlags, memoryBytes: number) {
 /** The methods of a new search, and of the same search after it was resumed on a larger machine. */
 async function methodsOf(flags: RecommendFlags, memoryGiB: number, version: number, later: RecommendFlags = {}) {
   const begun = await prepared(flags, memoryGiB * GIB)
-  const { seed, host, method } = begun.task
+  const { seed, host, method, facts } = begun.task
   const earlier = {
     method: undefined,
     ...(method.servers === 'kept' && { keepsEnsembles: true }),
     ...(method.servers === 'warm-jvms' && { keepsJvms: true }),
   }
   const began = { ...decisionsOf(begun), ...(version < JOURNAL_VERSION && earlier) }
-  const session = { kind: 'session', schemaVersion: version, seed, flags, ...begun.hashes, host, began }
+  const session = {
+    kind: 'session',
+    schemaVersion: version,
+    seed,
+    flags,
+    ...begun.hashes,
+    ...(facts.production && { production: facts.production }),
+    host,
+    began,
+  }
   const folder = folderWith({})
   writeFileSync(join(folder, 'journal.ndjson'), `${JSON.stringify(session)}\n`)
   return [method, (await prepared({ resume: folder, ...later }, 256 * GIB)).task.method] as const

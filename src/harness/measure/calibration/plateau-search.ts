@@ -92,13 +92,14 @@ export function nextStep(measured: readonly MeasuredStep[], limits: SearchLimits
   if (top === undefined) return measure(1)
   if (top.inFlight < start.inFlight) return measure(start.inFlight)
   const working = levels.filter(({ errors }) => errors === 0)
-  const toleranceOf = ({ inFlight }: Level): number =>
-    TOLERANCES.find(({ waitMaxMs }) => waitMsOf(inFlight) <= waitMaxMs)?.share ?? 0
+  const isEnoughBeside = (level: Level, other: Level): boolean => {
+    const waitMs = waitMsOf(other.inFlight)
+    const share = TOLERANCES.find(({ waitMaxMs }) => waitMs <= waitMaxMs)?.share ?? 0
+    // One slow step must not lead to long queues.
+    return (waitMs > SHORT_WAIT_MS ? level.fastest : level.opsPerSecond) >= (1 - share) * other.opsPerSecond
+  }
   const flatFrom = working.find(({ opsPerSecond }) => opsPerSecond >= (1 - FLAT) * best) ?? top
-  const enough =
-    working.find(({ opsPerSecond }) =>
-      working.every((other) => opsPerSecond >= (1 - toleranceOf(other)) * other.opsPerSecond),
-    ) ?? top
+  const enough = working.find((level) => working.every((other) => isEnoughBeside(level, other))) ?? top
   const isClean = best > 0 && levels.every(({ errors }) => errors === 0)
   const higher = [FACTOR, FACTOR / 2]
     .map((factor) => factor * top.inFlight)
