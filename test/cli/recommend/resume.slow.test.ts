@@ -243,7 +243,7 @@ describe('a search that has made the read batch', () => {
   })
 })
 
-/** Release 0.10.0 has written this journal on real servers. */
+/** Release 0.10.0 has written these journals on real servers. */
 describe('a search with a journal of version 12', () => {
   test('keeps its result without a trial', async () => {
     const { journal, result } = finishedSearch(12)
@@ -254,7 +254,9 @@ describe('a search with a journal of version 12', () => {
   })
 
   test('goes on after an interruption, and keeps its trials', async () => {
-    const lines = finishedSearch(12).journal.split('\n').slice(0, 7)
+    const saved = (name: string): string => readFileSync(new URL(`journals/${name}`, import.meta.url), 'utf8')
+    writeFileSync(join(folder, 'zoo.cfg'), `${saved('v11.cfg')}maxBatchSize=1\n`)
+    const lines = saved('interrupted-v12.ndjson').replaceAll('FOLDER', folder).trim().split('\n')
     const file = join(folder, 'adv', 'journal.ndjson')
     writeFileSync(file, `${lines.join('\n')}\n`)
     const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 10_000 }, steady: true } as const
