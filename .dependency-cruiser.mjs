@@ -27,9 +27,9 @@ export const mayImport = {
     deployment: ['config/catalogue', 'config/zoocfg', 'config/formats'],
   },
   advice: {
-    sizing: ['config/catalogue', 'config/production'],
     releases: ['config/catalogue', 'config/zoocfg', 'config/deployment'],
     rollout: ['config/catalogue', 'config/zoocfg', 'config/formats', 'config/deployment', 'advice/releases'],
+    sizing: ['config/catalogue', 'config/production', 'config/deployment', 'advice/rollout'],
     lint: [
       'advice/rollout',
       'advice/releases',

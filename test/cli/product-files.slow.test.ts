@@ -105,14 +105,13 @@ describe("HBase's hbase-env.sh", () => {
     expect(spawnSync('bash', ['-c', script], { cwd: output, encoding: 'utf8' }).stdout).toMatch(/^(1G)?\| -Xmx4352m$/)
   })
 
-  test.each([
-    ['1G', true],
-    ['8G', false],
-  ])('with a heap of %s before a carriage return gets another heap: %s', async (heap, isChanged) => {
-    const before = `export HBASE_HEAPSIZE=${heap}\r\n`
-    const { read } = await advice(folderOf({ 'hbase-site.xml': siteOf(), 'hbase-env.sh': before }), ...LARGE_TREE)
-    expect(read('hbase-env.sh').includes('-Xmx4352m')).toBe(isChanged)
-  })
+  test.each(['1G', '8G'])(
+    'with a heap of %s before a carriage return gets another heap only with --accept',
+    async (heap) => {
+      const folder = folderOf({ 'hbase-site.xml': siteOf(), 'hbase-env.sh': `export HBASE_HEAPSIZE=${heap}\r\n` })
+      expect((await advice(folder, ...LARGE_TREE)).read('hbase-env.sh')).not.toContain('-Xmx')
+    },
+  )
 
   test('changes a heap in its place in a file with a BOM and CRLF', async () => {
     const fileWith = (heap: string): string => `\ufeff#\r\nexport HBASE_ZOOKEEPER_OPTS="-Xmx${heap} -Dname=a"\r\n`

@@ -11,7 +11,7 @@ import { answerOf, headlineOf } from '../../src/report/compare/compare-answer.ts
 import { compareDocument } from '../../src/report/compare/compare-document.ts'
 import { restoredTrials } from '../../src/report/recommend/published/restore.ts'
 import { proposalFor } from '../../src/tools/recommend/decision/recommendation.ts'
-import { headlineOf as adviceHeadline } from '../../src/report/recommend/screen/headline.ts'
+import { adviceHeadline } from './recommend/advice-headline.ts'
 import { adviceOn } from '../../src/report/recommend/screen/race-table.ts'
 import type { CompareResult } from '../../src/tools/compare/compare-result.ts'
 import { ManualDisk } from '../support/manual-disk.ts'
@@ -25,6 +25,7 @@ import { outlookTable } from '../../src/report/recommend/screen/outlook-table.ts
 import { valueText } from '../../src/tools/recommend/trials/metric-effect.ts'
 import { slowInputs } from '../tools/recommend/known/slow-inputs.ts'
 import { folderWith } from '../tools/doctor/diagnosis-of.ts'
+import { headlineSentences } from '../../src/report/recommend/screen/headline.ts'
 
 const between = (min: number, max: number): fc.Arbitrary<number> =>
   fc.integer({ min: 0, max: 1_000 }).map((step) => min * (max / min) ** (step / 1_000))
@@ -132,8 +133,10 @@ describe('a recommendation', () => {
     const headline = adviceHeadline(recommendation)
     const lines = files.get('start.cfg')?.split('\n') ?? []
 
-    expect(screen.startsWith(headline)).toBe(true)
-    expect(screenText(restoredTrials(JSON.parse(JSON.stringify(json)) as typeof json, []))).toContain(headline)
+    const sentences = headlineSentences(recommendation)
+    const restored = screenText(restoredTrials(JSON.parse(JSON.stringify(json)) as typeof json, []))
+    expect(screen.startsWith(`${sentences[0]}.`)).toBe(true)
+    for (const text of [screen, restored]) for (const sentence of sentences) expect(text).toContain(sentence)
     for (const row of json.rows ?? []) {
       const advice = adviceOn(row, recommendation)
       const isJudged = advice === 'not recommended' && ['no-gain', 'loss'].includes(row.outcome)

@@ -239,7 +239,9 @@ describe('a recommendation', () => {
   test('for a latency names it, with both figures', () => {
     const document = documentOf(confirmed([10_000, 10_000], [12_500, 12_500], 'write.p99 at 5000/s'))
     expect(faultsIn(document)).toEqual([])
-    expect(pageText(document)).toMatch(/^Turn on autopurge: .* With all changes: write p99 8\.00 instead of 10\.0 ms/)
+    expect(pageText(document)).toMatch(
+      /^Set maxBatchSize=900, and turn on autopurge in start.cfg: write p99 8\.00 instead of 10\.0 ms/,
+    )
   })
 })
 

@@ -1,13 +1,14 @@
 /** The effective value of each setting in Apache ZooKeeper, and where it comes from. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { allKnobs, findKnob } from '../../config/catalogue/catalogue.ts'
-import { javaDecodedInt, javaInt, javaLong, strictNumber } from '../../config/zoocfg/java-number.ts'
+import { javaInt } from '../../config/zoocfg/java-number.ts'
 import type { Knob } from '../../config/catalogue/knob.ts'
 import { refusesOtherWords } from '../../config/catalogue/strict-switches.ts'
 import { keyOfProperty, propertyOf } from '../../config/catalogue/jvm-property.ts'
 import { isMemberKey } from '../../config/zoocfg/members.ts'
 import { outstandingLimitPerServer } from '../../config/zoocfg/settings/limit-settings.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
+import { usedNumber } from '../../config/deployment/used-number.ts'
 
 export type ValueOrigin =
   | {
@@ -165,16 +166,12 @@ export function effectiveValue(key: string, knob: Knob, server: ServerView): Eff
   }
   if (knob.key !== key) return used(written)
   if (NUMBERS.includes(knob.type)) {
-    const isStrict = knob.onInvalid === 'refuse'
-    const number = isStrict ? strictNumber(key, written) : (javaDecodedInt(written) ?? javaLong(written))
-    if (number === null && isStrict) return replaced(null, 'Apache refuses to start with it')
-    if (number === null) return replaced(defaultText(key, server), 'it is not a whole number')
-    if (key.startsWith('jute.') && number > 2 ** 31 - 1)
-      return replaced(defaultText(key, server), 'it does not fit in 32 bits')
-    const minimum = findKnob(key)?.isRaisedToMin === true ? knob.min : undefined
-    if (minimum !== undefined && number < minimum) return replaced(String(minimum), `the minimum is ${minimum}`)
-    if (number === -1 && /^m(in|ax)SessionTimeout$/.test(key)) return { key, knob, ...unwritten(key, server) }
-    return used(String(number))
+    const number = usedNumber(key, written)
+    if (number.kind === 'refused') return replaced(null, 'Apache refuses to start with it')
+    if (number.kind === 'default') return replaced(defaultText(key, server), number.why)
+    if (number.kind === 'minimum') return replaced(String(number.value), `the minimum is ${number.value}`)
+    if (number.value === -1 && /^m(in|ax)SessionTimeout$/.test(key)) return { key, knob, ...unwritten(key, server) }
+    return used(String(number.value))
   }
   const word = written.toLowerCase()
   if (knob.type === 'bool') {

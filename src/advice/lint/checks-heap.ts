@@ -8,9 +8,9 @@ import type { JvmOption, JvmOptions } from '../../config/deployment/jvm-options.
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import type { Site } from '../../config/deployment/site.ts'
 import { variablesOf } from '../../config/formats/start-script.ts'
-import { liveHeapOfSnapshot } from '../sizing/live-heap.ts'
 import { fitsMemory, heapFor, heapWithin, isHeapTooSmall, memoryFor } from '../sizing/memory.ts'
 import type { Checks } from './check.ts'
+import { predictedFor } from './predicted.ts'
 
 const NAMED_MAX = 4
 
@@ -71,10 +71,11 @@ export const HEAP_CHECKS: Checks = {
         }),
       }
     }
-    if (snapshot !== null && isHeapTooSmall(bytes, liveHeapOfSnapshot(snapshot))) {
-      const wanted = heapFor(liveHeapOfSnapshot(snapshot))
+    const liveBytes = snapshot === null ? 0 : (predictedFor(server).heap?.liveBytes ?? 0)
+    if (snapshot !== null && isHeapTooSmall(bytes, liveBytes)) {
+      const wanted = heapFor(liveBytes)
       yield {
-        ...at(server, option, `${heap}, less than 3 times the newest snapshot (${sizeText(snapshot)})`),
+        ...at(server, option, `${heap}, too small for the tree in the newest snapshot (${sizeText(snapshot)})`),
         mend: `Set ${heapOption(jvm, wanted)}. The server then needs ${memoryFor(wanted) / MIB} MiB of memory.`,
       }
     }

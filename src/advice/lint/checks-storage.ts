@@ -12,6 +12,11 @@ import type { Check, Checks } from './check.ts'
 import { hintOf } from '../../config/zoocfg/hint.ts'
 import type { FolderFacts } from '../../config/deployment/host-facts.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
+import { isKnownTo } from '../../config/catalogue/known-since.ts'
+import { FILE_READ_MAX_MS } from '../sizing/catch-up.ts'
+import { usualFileLimitKib } from '../sizing/log-files.ts'
+import { FILE_LIMIT_KEY } from '../sizing/provision.ts'
+import { predictedFor } from './predicted.ts'
 
 /** On Linux, macOS and Windows. Disks are mounted below /run/media and /run/desktop. */
 const VOLATILE_PATHS =
@@ -20,6 +25,8 @@ const VOLATILE_FILE_SYSTEMS = ['tmpfs', 'ramfs']
 const PREALLOC_DEFAULT_KIB = defaultNumber('preAllocSize')
 const SNAP_SIZE_DEFAULT_KIB = defaultNumber('snapSizeLimitInKb')
 const PREALLOC_LARGE_KIB = 1024 ** 2
+/** Above it, even a file of small writes takes the leader a second to read. */
+const UNBOUNDED_SNAP_COUNT_MAX = 300_000
 const PURGE_INTERVAL_MAX_HOURS = 31 * 24
 /** Even the requests of an ordinary client are larger than this now and then. */
 const JUTE_MAX_BUFFER_SMALL_BYTES = 8 * 1024
@@ -124,7 +131,7 @@ export const STORAGE_CHECKS: Checks = {
         `snapCount is ${count}, so the server writes its whole tree about every ${count} writes`,
         {
           effect: 'Snapshots then take disk and CPU time from the requests, and pile up until the next purge.',
-          mend: say`Delete ${THE_LINE} to use the default. The number of kept snapshots is autopurge.snapRetainCount.`,
+          mend: say`Delete ${THE_LINE} to use the default${withFileLimit(server)}. The number of kept snapshots is autopurge.snapRetainCount.`,
           edits: { snapCount: null },
         },
       )
@@ -133,6 +140,27 @@ export const STORAGE_CHECKS: Checks = {
         effect: 'A restart is slow, because it replays up to so many writes.',
       })
     }
+  },
+  'log-files-unbounded': function* (server) {
+    const count = server.written('snapCount') === null ? 0 : (server.number('snapCount') ?? 0)
+    if (count <= UNBOUNDED_SNAP_COUNT_MAX || !server.isDistributed) return
+    const hasSetting = isKnownTo(FILE_LIMIT_KEY, server.release)
+    if (hasSetting && longOf(server, FILE_LIMIT_KEY, 0) > 0) return
+    if ((predictedFor(server).recovery.catchUp?.fileReadMs ?? 0) <= FILE_READ_MAX_MS) return
+    const what = `snapCount is ${count}, and nothing limits the size of a log file`
+    const stepKib = longOf(server, 'preAllocSize', PREALLOC_DEFAULT_KIB)
+    // The limit rests on preAllocSize, so its own finding comes first.
+    if (stepKib >= PREALLOC_LARGE_KIB) return
+    const limitKib = usualFileLimitKib(stepKib)
+    yield server.at(
+      'snapCount',
+      what,
+      hasSetting
+        ? { mend: say`Set ${setting(FILE_LIMIT_KEY, limitKib)}.`, edits: { [FILE_LIMIT_KEY]: String(limitKib) } }
+        : {
+            mend: say`This release has no such limit, so delete ${THE_LINE}. With large writes, use less than the default.`,
+          },
+    )
   },
   'log-size-limit-near-prealloc': onKey('txnLogSizeLimitInKb', (server) => {
     const limitKib = longOf(server, 'txnLogSizeLimitInKb', 0)
@@ -230,6 +258,14 @@ function soundSizes(server: ServerView): Instruction {
     logKib > 0 && logKib < 2 * sizeKib ? setting('txnLogSizeLimitInKb', 2 * sizeKib) : [],
   ]
   return say`Set ${allOf(changes.flat())} (KiB).`
+}
+
+/** A longer log needs a limit on its files. Empty if the server has one, or cannot use one. */
+function withFileLimit(server: ServerView): Instruction {
+  const lacksLimit = server.detail(() => server.isDistributed && longOf(server, FILE_LIMIT_KEY, 0) <= 0) === true
+  return lacksLimit && isKnownTo(FILE_LIMIT_KEY, server.release)
+    ? say`, and limit the log files with ${setting(FILE_LIMIT_KEY, usualFileLimitKib())}, or twice preAllocSize if that is more`
+    : ''
 }
 
 function longOf(server: ServerView, key: string, fallback: number): number {

@@ -1,7 +1,7 @@
 /** Rules about tickTime, limits in ticks, and session timeouts. */
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { javaInt } from '../../config/zoocfg/java-number.ts'
-import { fullSyncMs, isInitLimitTooShort } from '../sizing/full-sync.ts'
+import { initLimitMsFor } from '../sizing/full-sync.ts'
 import { onKey, onNumber } from './check.ts'
 import type { Checks } from './check.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
@@ -19,6 +19,8 @@ import {
   SYNC_WINDOW_MIN_MS,
   WINDOW_MAX_MS,
 } from './time-limits.ts'
+import { limitOf } from '../sizing/prediction.ts'
+import { predictedFor } from './predicted.ts'
 
 const OF_VALUES: Checks = {
   'ticktime-zero': onNumber('tickTime', (value) => value === 0),
@@ -69,14 +71,16 @@ const OF_VALUES: Checks = {
     // HBase's region servers ask for this same timeout, so a longer one would delay the recovery of their regions.
     if (server.files.made?.writer === 'HBase') return null
     const { max } = writtenBounds(server)
-    const window = ticksMs(server, 'initLimit')
+    // A longer initLimit is sized for a copy of the whole tree, which an ordinary election does not need.
+    const key = (ticksMs(server, 'initLimit') ?? 0) < initLimitMsFor(0) ? 'initLimit' : 'syncLimit'
+    const window = ticksMs(server, key)
     return server.isDistributed &&
       max !== null &&
       max > 0 &&
       window !== null &&
       max < window &&
       !tooShortSessions(server)
-      ? `maxSessionTimeout (${durationText(max)}) is shorter than initLimit x tickTime (${durationText(window)})`
+      ? `maxSessionTimeout (${durationText(max)}) is shorter than ${key} x tickTime (${durationText(window)})`
       : null
   }),
   'initlimit-missing': missingLimit('initLimit'),
@@ -131,8 +135,9 @@ export const TIME_CHECKS: Checks = {
     const window = ticksMs(server, 'initLimit')
     const sizeBytes = server.dataDir?.snapshotSizeBytes ?? null
     if (!server.isDistributed || window === null || sizeBytes === null) return null
-    const neededMs = Math.ceil(fullSyncMs(sizeBytes))
-    return isInitLimitTooShort(window, neededMs)
+    const prediction = predictedFor(server)
+    const neededMs = Math.ceil(prediction.recovery.fullSyncMs ?? 0)
+    return limitOf(prediction, 'initLimit')?.fits === false
       ? `a follower has ${durationText(window)} to synchronize (initLimit x tickTime), but the newest snapshot can need ${durationText(neededMs)}`
       : null
   }),

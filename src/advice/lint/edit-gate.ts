@@ -7,6 +7,7 @@ import { isMemberKey } from '../../config/zoocfg/members.ts'
 import { needsRepair } from './harm.ts'
 import type { LintFinding } from './lint-rule.ts'
 import { wishedValue, wishesOf, type Wish } from './wishes.ts'
+import { whyUnchangeable } from '../../config/deployment/unchangeable.ts'
 
 export type Clearance =
   | { readonly kind: 'clear' }
@@ -30,7 +31,7 @@ export function clearanceOf(
   const all = [
     ...findings.flatMap(({ assumption }) => (assumption === undefined ? [] : askIf(assumption))),
     ...views.flatMap((view) => [
-      ...edits.flatMap((edit) => ofOperator(edit, view)),
+      ...edits.flatMap((edit) => ofOwner(edit, view)),
       ...edits.flatMap(({ key }) => ofKnowledge(key, view)),
       ...wishesOf(view).flatMap((wish) => ofWish(wish, edits, view)),
       ...edits.flatMap((edit) => ofPurge(edit, view)),
@@ -60,8 +61,8 @@ export function lastRunQuestion({ key, value }: Wish): string {
   return `Did the servers last run with ${key}=${value}, or are they new?`
 }
 
-function ofOperator({ key, to }: Edit, { files: { operator } }: ServerView): readonly Clearance[] {
-  const why = operator === undefined ? null : whyForced(operator, key, to)
+function ofOwner({ key, to }: Edit, { files }: ServerView): readonly Clearance[] {
+  const why = files.operator === undefined ? whyUnchangeable(files, key) : whyForced(files.operator, key, to)
   return why === null ? [] : [{ kind: 'refused', why }]
 }
 

@@ -1,14 +1,14 @@
 /** The needs of one server while others are down and it has its share of their clients. Null: the record lacks the facts. */
 import { DAY_MS, MIB } from '../../base/kernel/units.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
-import { parseRelease } from '../../config/catalogue/release.ts'
 import { clientCount, meanPathBytes } from '../../config/production/derived-figures.ts'
 import type { Facts } from '../../config/production/production.ts'
-import { diskUse, type SnapshotLimits, type WrittenData } from './disk-use.ts'
-import { fullSyncMs, snapshotBytesOf, SNAPSHOT_ZNODE_BYTES } from './full-sync.ts'
+import { diskUse, type WrittenData } from './disk-use.ts'
+import { fullSyncMs } from './full-sync.ts'
 import { LARGE_POINTERS_FROM_BYTES, liveHeapBytes, liveHeapOfSnapshot, type ServerState } from './live-heap.ts'
 import { LIVE_SHARE_MAX } from './memory.ts'
-import { serverCount, servingCount, type Provision, type SizedSetting } from './provision.ts'
+import { serverCount, servingCount, type Provision, settingIn, withValues } from './provision.ts'
+import { type TreeContents, SNAPSHOT_ZNODE_BYTES, snapshotBytesOf, type SnapshotLimits } from './snapshot-model.ts'
 
 /** Path and value of a znode, for a record that has only the number of znodes or only their size. */
 export const ASSUMED_ZNODE_DATA_BYTES = 400
@@ -21,9 +21,7 @@ const MULTI_CHANGES_MIN = 1.5
 /** A transaction shares its value with the znode until the next write. Counters do not tell how many still do. */
 const CURRENT_VALUE_SHARE = 0.5
 
-type Tree = Pick<ServerState, 'znodes' | 'dataBytes'>
-
-export function treeIn({ znodes, dataBytes, snapshotBytes }: Facts): Tree | null {
+export function treeIn({ znodes, dataBytes, snapshotBytes }: Facts): TreeContents | null {
   if (znodes !== undefined) {
     const inSnapshot = (snapshotBytes?.value ?? 0) - znodes.value * SNAPSHOT_ZNODE_BYTES
     const assumed = inSnapshot > 0 ? inSnapshot : znodes.value * ASSUMED_ZNODE_DATA_BYTES
@@ -55,10 +53,17 @@ export function openFilesPerServer(facts: Facts, provision: Provision): number |
 export function liveHeapPerServer(facts: Facts, provision: Provision): number | null {
   const calculated = calculatedLiveHeap(facts, provision, servingCount(provision))
   const measured = facts.liveHeapBytes?.value
-  if (measured === undefined) return calculated
-  // It was measured while all servers shared the clients.
-  const takenOver = (calculated ?? 0) - (calculatedLiveHeap(facts, provision, serverCount(provision)) ?? 0)
-  return Math.max(calculated ?? 0, measured + takenOver)
+  if (measured === undefined) return calculated && calculated * Math.max(1, provision.measured?.liveHeapFactor ?? 1)
+  // It was measured while all servers shared the clients, and before any change.
+  const { commitLogCount = provision.values.commitLogCount, ...then } = provision.observedWith ?? {}
+  const observed = withValues({ ...provision, ...then }, { commitLogCount })
+  const added = (calculated ?? 0) - (sharedLiveHeap(facts, observed) ?? 0)
+  return Math.max(calculated ?? 0, measured + added)
+}
+
+/** By calculation, while all servers run. */
+export function sharedLiveHeap(facts: Facts, provision: Provision): number | null {
+  return calculatedLiveHeap(facts, provision, serverCount(provision))
 }
 
 function calculatedLiveHeap(facts: Facts, provision: Provision, servers: number): number | null {
@@ -81,7 +86,7 @@ function stateOf(facts: Facts, provision: Provision, servers: number): Required<
     watches,
     watchedPaths: Math.min(watches, facts.watchedPaths?.value ?? tree?.znodes ?? Infinity),
     connections: (clientCount(facts) ?? 0) / servers,
-    recentWriteBytes: recentWriteBytes(facts, settingIn(provision, 'commitLogCount')),
+    recentWriteBytes: recentWriteBytes(facts, provision),
     cacheBytes: facts.cacheBytes?.value ?? 0,
     isMember: serverCount(provision) > 1,
     hasLargePointers: provision.usesZgc || (provision.values['jvm.heapMiB'] ?? 0) * MIB >= LARGE_POINTERS_FROM_BYTES,
@@ -93,8 +98,9 @@ function stateOf(facts: Facts, provision: Provision, servers: number): Required<
  * The leader keeps each recent write as the client's request and as a transaction. A third copy is the packet for the followers
  * before 3.9.2 (ZOOKEEPER-4794), and the parsed operations of a multi from then on. Source: ZKDatabase.addCommittedProposal.
  */
-function recentWriteBytes(facts: Facts, count: number): number {
-  const { minor = 0, patch = 0 } = parseRelease(facts.release?.value ?? '') ?? {}
+function recentWriteBytes(facts: Facts, provision: Provision): number {
+  const count = settingIn(provision, 'commitLogCount')
+  const { minor = 0, patch = 0 } = provision.release ?? {}
   const keepsPacket = minor < 9 || (minor === 9 && patch < 2)
   const copies = keepsPacket || (facts.changesPerWrite?.value ?? 1) >= MULTI_CHANGES_MIN ? 3 : 2
   const writeBytes = transactionBytesIn(facts)
@@ -104,16 +110,17 @@ function recentWriteBytes(facts: Facts, count: number): number {
 }
 
 /** The parts of the calculated live heap that clients decide. `writes` are the latest ones, which a server keeps. */
-export function liveHeapParts(
-  facts: Facts,
-  provision: Provision,
-): Readonly<Record<'tree' | 'watches' | 'writes', number>> {
+export type HeapParts = Readonly<Record<'znodes' | 'values' | 'watches' | 'writes' | 'connections', number>>
+
+export function liveHeapParts(facts: Facts, provision: Provision): HeapParts {
   const state = stateOf(facts, provision, servingCount(provision))
   const partOf = (none: Partial<ServerState>): number => liveHeapBytes(state) - liveHeapBytes({ ...state, ...none })
   return {
-    tree: partOf({ znodes: 0, dataBytes: 0, ephemerals: 0, acls: 0, aclEntries: 0 }),
+    znodes: partOf({ znodes: 0, ephemerals: 0, acls: 0, aclEntries: 0 }),
+    values: state.dataBytes,
     watches: partOf({ watches: 0, watchedPaths: 0 }),
     writes: state.recentWriteBytes,
+    connections: partOf({ connections: 0 }),
   }
 }
 
@@ -171,7 +178,13 @@ export function dailyWriteRate(facts: Facts): number | null {
   return facts[dailyRateName(facts)]?.value ?? null
 }
 
-interface DiskDemand {
+/** One snapshot on disk; 0 for an unknown tree. The calculation does not count compression. */
+export function snapshotBytesIn(facts: Facts, { measured }: Provision): number {
+  const calculated = snapshotBytesOf(treeIn(facts) ?? { znodes: 0, dataBytes: 0 })
+  return facts.snapshotBytes?.value ?? calculated * (measured?.snapshotFactor ?? 1)
+}
+
+export interface DiskDemand {
   /** One snapshot. */
   readonly snapshotBytes: number
   /** 0 if the write rate is unknown. */
@@ -182,8 +195,7 @@ interface DiskDemand {
 
 /** An unknown tree or write rate counts as 0, so the result is then a lower bound. */
 export function diskDemand(facts: Facts, provision: Provision): DiskDemand {
-  const tree = treeIn(facts)
-  const snapshotBytes = facts.snapshotBytes?.value ?? (tree === null ? 0 : snapshotBytesOf(tree))
+  const snapshotBytes = snapshotBytesIn(facts, provision)
   const written = writtenDataIn(facts)
   const settings = {
     ...snapshotLimitsIn(provision),
@@ -212,10 +224,6 @@ export function snapshotLimitsIn(provision: Provision): SnapshotLimits {
   return {
     snapCount: Math.max(2, settingIn(provision, 'snapCount')),
     snapSizeLimitBytes: sizeLimitKib > 0 ? sizeLimitKib * 1_024 : null,
+    preAllocSizeBytes: Math.max(0, settingIn(provision, 'preAllocSize')) * 1_024,
   }
-}
-
-/** An unknown setting counts with its default. */
-function settingIn({ values }: Provision, key: SizedSetting): number {
-  return values[key] ?? defaultNumber(key)
 }

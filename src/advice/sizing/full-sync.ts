@@ -8,8 +8,6 @@ const LIMIT_SHARE_MAX = 0.7
 /** The recommended limit, as a multiple of the time of the copy. */
 export const INIT_MARGIN = 3
 const LIMIT_LEAST_MS = 30_000
-/** The stat, the ACL and the lengths of a znode in a snapshot. */
-export const SNAPSHOT_ZNODE_BYTES = 76
 
 export function fullSyncMs(snapshotBytes: number): number {
   return snapshotBytes / COPY_BYTES_PER_MS
@@ -33,15 +31,4 @@ export function isInitLimitTooShort(limitMs: number, syncMs: number): boolean {
 /** The value for initLimit x tickTime. */
 export function initLimitMsFor(syncMs: number): number {
   return Math.max(INIT_MARGIN * syncMs, LIMIT_LEAST_MS)
-}
-
-/** Without compression. */
-export function snapshotBytesOf({
-  znodes,
-  dataBytes,
-}: {
-  readonly znodes: number
-  readonly dataBytes: number
-}): number {
-  return dataBytes + znodes * SNAPSHOT_ZNODE_BYTES
 }

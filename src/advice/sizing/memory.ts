@@ -1,12 +1,16 @@
 /** From the live heap to the heap, and from the heap to the memory of a container or machine. All sizes are in bytes. */
 import { MIB } from '../../base/kernel/units.ts'
 
+/** The heap that zkServer.sh sets unless the user chooses one. */
+export const USUAL_HEAP_BYTES = 1_000 * MIB
 /** Above this share of live data, the collector runs nearly all the time and a burst of requests does not fit. */
 export const LIVE_SHARE_MAX = 0.5
 /** The recommended heap lets the data grow by half before it reaches LIVE_SHARE_MAX. */
 export const HEAP_PER_LIVE = 3
 /** For queued requests and short-lived objects. */
 export const WORKING_BYTES = 256 * MIB
+/** For a moment, the live heap and a catch-up may fill this share. The rest is for requests and for the collector. */
+const PEAK_SHARE_MAX = 0.8
 const HEAP_STEP_BYTES = 256 * MIB
 const HEAP_LEAST_BYTES = 512 * MIB
 
@@ -19,12 +23,14 @@ const MEMORY_STEP_BYTES = 128 * MIB
 /** Lowering a heap by less is not worth a restart. */
 const SAVING_LEAST_BYTES = 1_024 * MIB
 
-export function heapFor(liveBytes: number): number {
-  return upTo(HEAP_STEP_BYTES, Math.max(HEAP_PER_LIVE * liveBytes + WORKING_BYTES, HEAP_LEAST_BYTES))
+/** @param catchUpBytes the additional heap while a follower catches up */
+export function heapFor(liveBytes: number, catchUpBytes = 0): number {
+  const forPeak = (liveBytes + catchUpBytes) / PEAK_SHARE_MAX
+  return upTo(HEAP_STEP_BYTES, Math.max(HEAP_PER_LIVE * liveBytes + WORKING_BYTES, forPeak, HEAP_LEAST_BYTES))
 }
 
-export function isHeapTooSmall(heapBytes: number, liveBytes: number): boolean {
-  return liveBytes > LIVE_SHARE_MAX * heapBytes
+export function isHeapTooSmall(heapBytes: number, liveBytes: number, catchUpBytes = 0): boolean {
+  return liveBytes > LIVE_SHARE_MAX * heapBytes || liveBytes + catchUpBytes > PEAK_SHARE_MAX * heapBytes
 }
 
 /** For a heap that has run out, whatever the known data explains. @param liveBytes null: unknown */

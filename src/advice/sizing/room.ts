@@ -1,13 +1,12 @@
 /** How far data, clients and writes can grow together until each limit is reached. */
-import { GIB, MIB } from '../../base/kernel/units.ts'
+import { GIB } from '../../base/kernel/units.ts'
 import { grown } from '../../config/production/growth.ts'
-import type { Production } from '../../config/production/production.ts'
-import { clientsPerServer, diskDemand, fullSyncMsIn, liveHeapPerServer, openFilesPerServer, treeIn } from './demand.ts'
-import { DISK_SHARE_FULL } from './disk.ts'
-import { isInitLimitTooShort } from './full-sync.ts'
-import { fitsMemory, isHeapTooSmall } from './memory.ts'
-import { FILE_SHARE_MAX } from './open-files.ts'
-import { LOG_VOLUME_KEY, serverCount, VOLUME_KEY, type Provision, type SizedKey } from './provision.ts'
+import type { Production, Facts } from '../../config/production/production.ts'
+import { diskDemand } from './demand.ts'
+import { fitsMemory } from './memory.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, type Provision, type SizedKey, HEAP_KEY, FILES_KEY } from './provision.ts'
+import { isPurged } from './limits.ts'
+import { limitOf, predict } from './prediction.ts'
 
 export type Room =
   /** A multiple of today's production, before `--grow`. Below 1: the limit is exceeded already. At most GROWTH_MAX. */
@@ -25,61 +24,19 @@ export const GROWTH_MAX = 1_000
 const GROWTH_LEAST = 0.01
 const HALVINGS = 14
 
-/** Null: the limit or its demand is unknown. */
-type Check = (production: Production, provision: Provision) => boolean | null
-
-const IS_EXCEEDED: Partial<Record<SizedKey, Check>> = {
-  'jvm.heapMiB': (production, provision) => {
-    const heapMiB = provision.values['jvm.heapMiB']
-    const live = liveHeapPerServer(production, provision)
-    const isKnown = treeIn(production) !== null || production.liveHeapBytes !== undefined
-    return heapMiB === null || live === null || !isKnown ? null : isHeapTooSmall(heapMiB * MIB, live)
-  },
-  [VOLUME_KEY]: volumeCheck(VOLUME_KEY),
-  [LOG_VOLUME_KEY]: volumeCheck(LOG_VOLUME_KEY),
-  'container.openFiles': (production, provision) => {
-    const limit = provision.values['container.openFiles']
-    const files = openFilesPerServer(production, provision)
-    return limit === null || files === null ? null : files > FILE_SHARE_MAX * limit
-  },
-  maxCnxns: (production, provision) => {
-    const limit = provision.values.maxCnxns ?? 0
-    const clients = clientsPerServer(production, provision)
-    return limit <= 0 || clients === null ? null : clients > FILE_SHARE_MAX * limit
-  },
-  initLimit: (production, provision) => {
-    const { initLimit, tickTime } = provision.values
-    const syncMs = fullSyncMsIn(production)
-    if (initLimit === null || tickTime === null || syncMs === null || serverCount(provision) === 1) return null
-    return isInitLimitTooShort(initLimit * tickTime, syncMs)
-  },
-}
+/** The limits that growth can reach. */
+const GROWING: readonly SizedKey[] = [HEAP_KEY, VOLUME_KEY, LOG_VOLUME_KEY, FILES_KEY, 'maxCnxns', 'initLimit']
 
 /** @returns null if the limit or its demand is unknown */
-export function isExceeded(key: SizedKey, production: Production, provision: Provision): boolean | null {
-  return IS_EXCEEDED[key]?.(production, provision) ?? null
-}
-
-/** The files on a volume just before a purge; null: nothing is purged. */
-export function keptBytesOn(key: SizedKey, production: Production, provision: Provision): number | null {
-  const { kept } = diskDemand(production, provision)
-  if (kept === null) return null
-  if (key === LOG_VOLUME_KEY) return kept.logsBytes
-  return kept.snapshotsBytes + (provision.hasLogVolume ? 0 : kept.logsBytes)
-}
-
-function volumeCheck(key: SizedKey): Check {
-  return (production, provision) => {
-    const gibibytes = provision.values[key]
-    const kept = keptBytesOn(key, production, provision)
-    if (gibibytes === null || kept === null || production.writesPerSecond === undefined) return null
-    return kept > DISK_SHARE_FULL * gibibytes * GIB
-  }
+export function isExceeded(key: SizedKey, facts: Facts, provision: Provision): boolean | null {
+  if (!GROWING.includes(key) || (key.endsWith('olumeGiB') && !isPurged(provision))) return null
+  const fits = limitOf(predict(facts, provision), key)?.fits ?? null
+  return fits === null ? null : !fits
 }
 
 /** The limits that are known, the nearest first. */
 export function roomOf(production: Production, provision: Provision): readonly Room[] {
-  const byGrowth = (Object.keys(IS_EXCEEDED) as SizedKey[]).flatMap((key): readonly Room[] => {
+  const byGrowth = GROWING.flatMap((key): readonly Room[] => {
     if (isExceeded(key, production, provision) === null) return []
     const factor = largestFactor(
       (each) => isExceeded(key, grown(production, each / production.growth), provision) === true,

@@ -1,11 +1,6 @@
 /** `snapCount` trades the bytes of snapshots for a longer log, which each restart replays and each election reads. */
-import { diskUse, fullLogTransactions, meanLogTransactions, type SnapshotLimits, type WrittenData } from './disk-use.ts'
-
-export interface LogSpeed {
-  /** For one transaction. */
-  readonly restartMs: number
-  readonly electionMs: number
-}
+import { diskUse, type WrittenData } from './disk-use.ts'
+import { type LogSpeed, type SnapshotLimits, meanLogTransactions, fullLogTransactions } from './snapshot-model.ts'
 
 interface SnapCountEffect {
   readonly snapCount: number
@@ -22,12 +17,6 @@ const ROUND_COUNTS = [50, 100, 200, 300, 400, 500, 750, 1_000, 1_500, 2_000].map
 const ADDED_MS_MAX = { restart: 5_000, election: 1_000 } as const
 /** The rest of the possible saving would need a much longer log. */
 const SHARE_OF_SAVING = 0.85
-
-/** About half the speed of Apache ZooKeeper 3.9 on two cores. */
-export function assumedLogSpeed(transactionBytes: number): LogSpeed {
-  const restartMs = 0.01 + 2e-6 * transactionBytes
-  return { restartMs, electionMs: restartMs / 4 }
-}
 
 /**
  * The lowest round value with most of the saving that the time of a replay allows.

@@ -12,12 +12,12 @@ import type { Diagnosis, SettingChange } from '../../tools/doctor/diagnosis.ts'
 import type { Inputs } from '../../tools/inputs/read-inputs.ts'
 import { proposedFix } from '../../tools/recommend/facts/proposed-fix.ts'
 import { troubleIn } from '../../tools/recommend/facts/recommend-facts.ts'
-import { viewOf } from '../../tools/sizing/provision-of.ts'
 import { planFolderFiles } from '../config/plan-folder.ts'
 import { asAddresses } from '../plan/named-servers.ts'
 import { deploymentWith } from '../recommend/changed-deployment.ts'
 import type { DoctorFlags } from '../call/options.ts'
 import { changedRollout } from '../recommend/recommended-rollout.ts'
+import { viewOf } from '../../advice/sizing/provision-of.ts'
 
 const OUTPUT_DEFAULT = 'zktune-fix'
 

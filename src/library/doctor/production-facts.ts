@@ -11,8 +11,8 @@ import { readAnswers } from '../../tools/production/answer-facts.ts'
 import { dataFacts } from '../../tools/production/data-facts.ts'
 import { withEvidence } from '../../tools/production/latency/added-evidence.ts'
 import type { LogFacts } from '../../tools/production/log-facts.ts'
-import { serverCountIn } from '../../tools/sizing/provision-of.ts'
 import { listingFacts } from '../../tools/production/listing-facts.ts'
+import { serverCountIn } from '../../advice/sizing/provision-of.ts'
 
 export function productionFacts(
   inputs: Inputs,

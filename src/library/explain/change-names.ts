@@ -33,6 +33,12 @@ const OFFERS = {
     'Removes voters, so that each write needs fewer servers. The ensemble can then survive fewer failures.',
   'default-snapshots':
     'Returns snapCount and snapSizeLimitInKb to their defaults. That saves disk space, and a restart reads a longer log.',
+  'smaller-log-files':
+    'Limits the size of a log file with txnLogSizeLimitInKb, so that a follower that returns cannot stall the leader or fill its heap. Followers get a whole snapshot more often.',
+  'smaller-logs':
+    'Lowers snapSizeLimitInKb, so that the logs of the kept snapshots fit into a small volume. The servers write more snapshots.',
+  'shorter-log':
+    'Lowers snapCount on a release before 3.6, so that a follower that returns cannot stall the leader or fill its heap. The servers write more snapshots.',
   'fewer-kept-snapshots':
     'Returns autopurge.snapRetainCount to its default. The next purge deletes the older snapshots and logs.',
   'shorter-commit-log':

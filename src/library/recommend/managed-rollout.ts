@@ -6,7 +6,7 @@ import type { ChangePlan } from '../../advice/rollout/change-plan.ts'
 import { idsOf } from '../../advice/rollout/ensemble.ts'
 import { statefulSetOf } from '../../advice/rollout/stateful-set.ts'
 import type { Handover, StageFolder, WrittenPlan } from '../../advice/rollout/written-plan.ts'
-import { viewOf } from '../../tools/sizing/provision-of.ts'
+import { viewOf } from '../../advice/sizing/provision-of.ts'
 
 const WHY = 'the manifest does not show the settings that run in the pods'
 

@@ -20,7 +20,6 @@ import { withLoadSources } from '../../tools/production/clients/load-sources.ts'
 import { positionOnSize, whyNotForAll } from '../../tools/recommend/decision/fact-proposals.ts'
 import { isLineOfZooCfg } from '../../tools/recommend/facts/proposed-fix.ts'
 import { type RecommendFacts, type RunningEnsemble, troubleIn } from '../../tools/recommend/facts/recommend-facts.ts'
-import { provisionOf, serverCountIn, type StatedSizes } from '../../tools/sizing/provision-of.ts'
 import { type Sizing, sizingOf } from '../../tools/sizing/sizing.ts'
 import type { Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
@@ -48,6 +47,8 @@ import { knownCores, slowFindingsIn } from './known-cores.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
 import { mayCost } from '../../advice/lint/checks-costs.ts'
 import { releaseOf34 } from '../config/calculated-release.ts'
+import { provisionOf, serverCountIn, type StatedSizes } from '../../advice/sizing/provision-of.ts'
+import { limitsLogSize } from '../../config/catalogue/known-since.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
 export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
@@ -83,13 +84,18 @@ function factsOf(
   const accepted = acceptedNames(flags.accept)
   // A search of release 0.1.0 has stated values, but no record.
   const sized = production ?? withStatedValues(UNKNOWN_PRODUCTION, readStatedFlags(flags, []))
-  const today = provisionOf(fixed, sized, stated, parseRelease(flags.zookeeperVersion ?? ''))
+  const today = provisionOf(
+    fixed,
+    sized,
+    stated,
+    parseRelease(flags.zookeeperVersion ?? '') ?? (limitsLogSize(release) ? null : release),
+  )
   const targets = securityTargets(request, files && fixed, release)
   const profilePlan = method === 'quick' && files === null ? profilePlanOf(flags, release, today) : null
   const planned = method === 'trials' && files === null ? testPlan(flags, production) : profilePlan
   const cores = knownCores(flags, first, production)
   const provision = planned === null ? today : withPlanned(today, planned)
-  const sizing = sizingOf(sized, provision, accepted, [], positionOnSize)
+  const sizing = sizingOf(sized, provision, { accepted, review: positionOnSize })
   const isReleaseKnown = (flags.zookeeperVersion ?? production?.release ?? first?.release) !== undefined
   const findingsOf = isReleaseKnown ? findingsIn : findingsInAssumed
   const mended = files && server && withFixes(files, server, mends)
@@ -115,6 +121,7 @@ function factsOf(
     releases: inspected?.releases ?? knownBugs(flags.zookeeperVersion ?? production?.release?.value, files),
     accepted,
     provision,
+    stated,
     profilePlan,
     ...(targets.length > 0 && { targets }),
     clusterNotes: read?.inputs.cluster?.doubts ?? [],

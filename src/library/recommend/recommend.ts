@@ -33,6 +33,7 @@ import { measureInTrials, type TrialInputs } from './trial-evidence.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { resumeCommand } from './recommendation-folder.ts'
+import { acceptedWithoutTrials } from './accepted-changes.ts'
 
 const NAMED_FILES_MAX = 4
 
@@ -114,7 +115,10 @@ function noteKeptFiles({ name, kept }: OutputFolder, { progress }: Caller): void
 async function gatherEvidence(inputs: TrialInputs, caller: Caller): Promise<DecisionInputs> {
   const { method, loadPlan } = inputs.request
   if (method === 'trials') return await measureInTrials(inputs, caller)
-  const proposals = [...inputs.proposals, ...slowValueProposals(inputs.facts, inputs.proposals)]
+  const { facts } = inputs
+  const calculated = [...inputs.proposals, ...slowValueProposals(facts, inputs.proposals)]
+  const taken = [...calculated, ...facts.sizing.offers].map(({ name }) => name)
+  const proposals = [...calculated, ...acceptedWithoutTrials(facts, taken)]
   return { ...inputs, proposals, evidence: loadPlan === null ? { kind: 'none' } : await measureLoad(loadPlan, caller) }
 }
 

@@ -37,6 +37,7 @@ import { changedDeployment, repairedDeployment } from './changed-deployment.ts'
 import { withReadBack } from './container-read-back.ts'
 import { writeRecommendation } from './recommendation-folder.ts'
 import { recommendedRollout } from './recommended-rollout.ts'
+import { withWrittenSizes } from './written-sizes.ts'
 
 export interface Recommended {
   /** The result of `--json`. */
@@ -51,7 +52,7 @@ export interface Recommended {
 /** Edits the files and plans their rollout in memory, which takes seconds for a large deployment. */
 export function preparedResult(
   decided: Recommendation,
-  facts: Pick<RecommendFacts, 'deployment' | 'server' | 'findings' | 'slowFindings'>,
+  facts: Pick<RecommendFacts, 'deployment' | 'server' | 'findings' | 'slowFindings' | 'provision' | 'stated'>,
 ) {
   const changed = changedDeployment(decided, facts)
   const findings =
@@ -70,7 +71,7 @@ export function preparedResult(
     decided.sizing?.production ?? {},
   )
   const recommendation = {
-    ...decided,
+    ...withWrittenSizes(decided, changed, facts),
     ...(sharedLog && { sharedLog }),
     lint: [...lint, ...(decided.remedies?.length ? [] : slowFindingsLeft(facts, decided.proposals))],
   }

@@ -4,7 +4,7 @@ import { parseCount, parseSizeBytes } from '../../base/kernel/quantity.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { sizeText } from '../../base/text/numbers.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
-import { membersOf, viewOf, type StatedSizes } from '../../tools/sizing/provision-of.ts'
+import { membersOf, viewOf, type StatedSizes } from '../../advice/sizing/provision-of.ts'
 
 const SIZE_LIMITS = { min: 16 * MIB, max: 2 ** 50 }
 

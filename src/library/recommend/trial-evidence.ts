@@ -14,7 +14,6 @@ import { metricName } from '../../harness/measure/result/metric.ts'
 import { isUnreachableHost } from '../../harness/trial/trial.ts'
 import { breakdownNotes } from '../../report/recommend/interim-notes.ts'
 import { dangersOf } from '../../report/recommend/screen/dangers.ts'
-import { sizingHeadline } from '../../report/recommend/sizing/sizing-section.ts'
 import type { DecisionInputs } from '../../tools/recommend/decision/conclusion.ts'
 import { trackedFindings } from '../../tools/recommend/decision/lint/finding-states.ts'
 import { diskText } from '../../tools/recommend/space/disk-text.ts'
@@ -44,6 +43,7 @@ import { decisionsOf, onHosts, taskOf, withCandidates, type SearchSources } from
 import { openingNote, TuningProgress } from './tuning-progress.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
 import { expectedAfterMs } from '../../tools/recommend/run/stages.ts'
+import { sizingHeadline } from '../../report/recommend/sizing/sizing-answer.ts'
 
 /** Written by zktune 0.1.0. */
 const PRAVEGA_FILE = 'kubernetes/pravega.yaml'

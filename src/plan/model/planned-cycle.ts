@@ -4,19 +4,17 @@
  */
 import type { RunPlan } from './plan.ts'
 import { writeShareOf } from './read-or-write.ts'
-import { fullLogTransactions } from '../../advice/sizing/disk-use.ts'
 import { loggedWriteBytes } from '../workload/load/workload-detail.ts'
 import { plannedStorage } from './planned-storage.ts'
-import { snapshotBytesOf } from './state-size.ts'
+import { stateSnapshotBytes, treeContentsOf } from './state-size.ts'
 import { SIZE_LIMITS } from './size-limits.ts'
+import { meanIntervalMs, snapshotWriteMs } from '../../advice/sizing/snapshot-model.ts'
 
 export const LARGE_SNAPSHOT_BYTES = SIZE_LIMITS.delayingSnapshotBytes
 /** The settings that decide how often a server writes a snapshot. */
 export const INTERVAL_KEYS: readonly string[] = ['snapCount', 'snapSizeLimitInKb']
 /** Less time in snapshots cannot move the p99.9. */
 const SHARE_MIN = 0.001
-/** Apache ZooKeeper 3.9 under load, on two shared cores. */
-const SNAPSHOT = { msPerZnode: 0.002, msPerByte: 0.000_004 }
 
 /** Whether the snapshots of this plan can take enough of the time to move a reported percentile. */
 export function hasCostlySnapshots(plan: RunPlan): boolean {
@@ -38,7 +36,7 @@ export function snapshotShare(plan: RunPlan, intervalMs: number): number {
 }
 
 export function hasLargeSnapshots({ state }: Pick<RunPlan, 'state'>): boolean {
-  return state !== undefined && snapshotBytesOf(state) >= LARGE_SNAPSHOT_BYTES
+  return state !== undefined && stateSnapshotBytes(state) >= LARGE_SNAPSHOT_BYTES
 }
 
 /** The latency of a closed loop measures its own queue, and a trace can be sent only once. */
@@ -48,13 +46,10 @@ export function hasFixedRate({ load }: RunPlan): boolean {
 
 /** The mean time from one snapshot of a server to its next; Infinity without writes. */
 export function snapshotIntervalMs(plan: RunPlan, transactionsPerSecond: number): number {
-  return (
-    (1_000 * fullLogTransactions(loggedWriteBytes(plan.workload.shape), plannedStorage(plan))) / transactionsPerSecond
-  )
+  return meanIntervalMs(transactionsPerSecond, loggedWriteBytes(plan.workload.shape), plannedStorage(plan))
 }
 
 /** A rough time, which only plans a measurement. */
 export function expectedSnapshotMs({ state }: RunPlan): number {
-  if (state === undefined) return 0
-  return (state.tree?.znodes ?? 0) * SNAPSHOT.msPerZnode + snapshotBytesOf(state) * SNAPSHOT.msPerByte
+  return snapshotWriteMs(treeContentsOf(state))
 }

@@ -1,26 +1,34 @@
 /** The room that the state of test servers takes. */
-import { liveHeapBytes } from '../../advice/sizing/live-heap.ts'
 import type { PlannedState, StateScale } from './server-state.ts'
-
-/** In a snapshot, besides path and value. */
-const STORED_ZNODE_BYTES = 76
+import { predict } from '../../advice/sizing/prediction.ts'
+import { provisionOf } from '../../advice/sizing/provision-of.ts'
+import { snapshotBytesOf, type TreeContents } from '../../advice/sizing/snapshot-model.ts'
+import { stated, type Facts } from '../../config/production/production.ts'
 
 /** The heap that one server needs for a state after a full collection. */
 export function liveHeapOf(state: StateScale['full'], servers: number): number {
-  const { tree, watchedPaths } = state
-  return liveHeapBytes({
-    znodes: tree?.znodes ?? 0,
-    dataBytes: tree === null ? 0 : tree.znodes * (tree.pathBytes + tree.valueBytes),
-    ephemerals: tree?.ephemerals ?? 0,
-    watches: afterLoss(state.watches + state.persistentWatches, servers),
-    watchedPaths,
-    connections: afterLoss(state.idleSessions, servers),
-  })
+  const { znodes, dataBytes } = treeContentsOf(state)
+  const counts = {
+    znodes,
+    dataBytes,
+    voters: servers,
+    ephemerals: state.tree?.ephemerals ?? 0,
+    watches: state.watches + state.persistentWatches,
+    watchedPaths: state.watchedPaths,
+    connections: state.idleSessions,
+  }
+  const facts: Facts = Object.fromEntries(Object.entries(counts).map(([name, count]) => [name, stated(count, 'plan')]))
+  return predict(facts, provisionOf(null, facts)).heap?.liveBytes ?? 0
+}
+
+export function treeContentsOf(state: Pick<PlannedState, 'tree'> | undefined): TreeContents {
+  const { znodes = 0, pathBytes = 0, valueBytes = 0 } = state?.tree ?? {}
+  return { znodes, dataBytes: znodes * (pathBytes + valueBytes) }
 }
 
 /** The size of the tree as an uncompressed snapshot. */
-export function snapshotBytesOf({ tree }: Pick<PlannedState, 'tree'>): number {
-  return tree === null ? 0 : tree.znodes * (STORED_ZNODE_BYTES + tree.pathBytes + tree.valueBytes)
+export function stateSnapshotBytes(state: Pick<PlannedState, 'tree'>): number {
+  return snapshotBytesOf(treeContentsOf(state))
 }
 
 /** The part of one server while another one is down. */

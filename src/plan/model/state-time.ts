@@ -1,17 +1,14 @@
 /** Rough times for the progress of a run and the budget of a search. They are those of two cores; see `npm run bench -- state`. */
 import type { RunPlan } from './plan.ts'
-import { snapshotBytesOf } from './state-size.ts'
+import { treeContentsOf } from './state-size.ts'
+import { snapshotLoadMs, snapshotWriteMs } from '../../advice/sizing/snapshot-model.ts'
 
-const WRITE = { msPerZnode: 0.002, msPerByte: 0.000_004 }
-/** For each server of one machine. */
-const LOAD = { msPerZnode: 0.003, msPerByte: 0.000_005 }
 const MS_PER_WATCH = 0.002
 const MS_PER_SESSION = 0.5
 
 /** The time to write the snapshot, once for each command. */
 export function statePreparationMs({ state }: Pick<RunPlan, 'state'>): number {
-  if (state === undefined) return 0
-  return (state.tree?.znodes ?? 0) * WRITE.msPerZnode + snapshotBytesOf(state) * WRITE.msPerByte
+  return snapshotWriteMs(treeContentsOf(state))
 }
 
 /** The time that the state adds to each start of an ensemble. */
@@ -19,7 +16,7 @@ export function stateStartMs(plan: Pick<RunPlan, 'state' | 'voters' | 'observers
   const { state } = plan
   if (state === undefined) return 0
   const servers = plan.hosts === undefined ? plan.voters + plan.observers : 1
-  const treeMs = (state.tree?.znodes ?? 0) * LOAD.msPerZnode + snapshotBytesOf(state) * LOAD.msPerByte
+  const treeMs = snapshotLoadMs(treeContentsOf(state))
   const watches = state.watches + state.persistentWatches
   return servers * treeMs + watches * MS_PER_WATCH + state.idleSessions * MS_PER_SESSION
 }

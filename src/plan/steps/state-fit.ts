@@ -9,7 +9,7 @@ import {
   type StateLimit,
   type StateScale,
 } from '../model/server-state.ts'
-import { afterLoss, liveHeapOf, snapshotBytesOf } from '../model/state-size.ts'
+import { afterLoss, liveHeapOf, stateSnapshotBytes } from '../model/state-size.ts'
 import { SIZE_LIMITS } from '../model/size-limits.ts'
 
 /** The resources of one server, after the other servers of its machine have their part. */
@@ -67,7 +67,7 @@ function limitExceeded(state: FullState, servers: number, room: ServerRoom): Sta
   // A server needs most of its memory without any state, so a small one is not scaled down for memory.
   if (liveBytes > SIZE_LIMITS.noticeableLiveBytes && memoryFor(heapBytes) > MEMORY_SHARE * room.memoryBytes)
     return 'memory'
-  if (SNAPSHOTS_ON_DISK * snapshotBytesOf(state) > (room.diskBytes ?? Infinity)) return 'disk space'
+  if (SNAPSHOTS_ON_DISK * stateSnapshotBytes(state) > (room.diskBytes ?? Infinity)) return 'disk space'
   if (afterLoss(state.idleSessions, servers) + OTHER_FILES > (room.openFiles ?? Infinity)) return 'open files'
   const isSupported =
     (state.tree?.from === 'workload' || (state.tree?.znodes ?? 0) <= STATE_LIMITS.znodes) &&

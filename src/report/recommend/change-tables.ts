@@ -5,13 +5,14 @@ import { inDepth, listing, paragraph, table, type Document } from '../document/d
 import { code, joined, type Text } from '../document/text.ts'
 import { DIFF_FILE, shownDiff } from './files/changes-diff.ts'
 import type { RecommendedDeployment } from './files/recommended-deployment.ts'
+import { sizeName } from '../../tools/sizing/size-text.ts'
 
 function valuesRow({ key, from, to }: Pick<ListedChange, 'key' | 'from' | 'to'>): readonly Text[] {
   return [code(key), from === null ? 'not set' : code(from), to === null ? 'removed' : code(to)]
 }
 
 export function diffBlocks({ patched, byHand }: RecommendedDeployment): Document {
-  const keys = joined(byHand.map(({ key }) => code(key)))
+  const keys = joined(byHand.map(({ key }) => (sizeName(key) === key ? code(key) : `the ${sizeName(key)}`)))
   return [
     listing(shownDiff(patched), 'diff'),
     patched.length === 0 ? null : inDepth(paragraph('Secrets are hidden here. For patch, use ', code(DIFF_FILE), '.')),

@@ -3,8 +3,8 @@ import { byExpiry, expiresSoon, expiryText } from '../../base/kernel/certificate
 import { fixOf } from '../../config/deployment/fix.ts'
 import { storeDates } from '../../files/server-stores.ts'
 import type { Inputs } from '../inputs/read-inputs.ts'
-import { viewOf } from '../sizing/provision-of.ts'
 import type { Finding } from './finding.ts'
+import { viewOf } from '../../advice/sizing/provision-of.ts'
 
 const STEPS = [
   'Renew the certificate, unless its file is new already.',

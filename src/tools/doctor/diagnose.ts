@@ -12,7 +12,6 @@ import type { Provision } from '../../advice/sizing/provision.ts'
 import { configuredBuffer } from '../fsck/sizes/data-limits.ts'
 import { clientFacts } from '../production/clients/client-facts.ts'
 import { withLoadSources } from '../production/clients/load-sources.ts'
-import { membersOf, provisionOf } from '../sizing/provision-of.ts'
 import { sizingOf } from '../sizing/sizing.ts'
 import { alignedLogs } from './aligned-logs.ts'
 import { applyRule } from './apply-rule.ts'
@@ -48,6 +47,7 @@ import { standstills } from './standstills.ts'
 import { timelineOf } from './timeline.ts'
 import { longRequestMs, longRequestNotes } from './longest-request.ts'
 import { listingDoubts, listingEvents, listingSummary } from './listing-findings.ts'
+import { membersOf, provisionOf } from '../../advice/sizing/provision-of.ts'
 
 interface DiagnosisParts {
   readonly inputs: Inputs

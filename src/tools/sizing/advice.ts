@@ -1,10 +1,10 @@
-/** The common form of the advice on one size. */
-import { durationText } from '../../base/kernel/duration-text.ts'
+/** The sizes of a recommendation, and the changes that it proposes for them. */
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import type { Offer, Stance } from '../../config/deployment/offer.ts'
-import type { Fact, FigureName, Production } from '../../config/production/production.ts'
-import type { Provision, SizedKey } from '../../advice/sizing/provision.ts'
-import type { SizeEvidence } from './size-evidence.ts'
+import type { Production } from '../../config/production/production.ts'
+import { type Provision, type SizedKey, seenValue } from '../../advice/sizing/provision.ts'
+import { predict, type ResourcePrediction } from '../../advice/sizing/prediction.ts'
+import type { SizeEvidence } from '../../advice/sizing/size-evidence.ts'
 
 export interface CalculatedSize {
   readonly key: SizedKey
@@ -36,7 +36,7 @@ export interface SizeChange extends ValueChange {
 }
 
 /** Sentences. */
-export interface OfferFacts {
+interface OfferFacts {
   /** The facts answer the question of the offer. */
   readonly answer?: string
   /** Why its gain is small. */
@@ -44,45 +44,33 @@ export interface OfferFacts {
 }
 
 export interface SizeOffer extends Offer, OfferFacts, Stance {
-  readonly changes: readonly SizeChange[]
   readonly evidence: SizeEvidence
 }
 
-export interface Advice {
-  readonly size: Omit<CalculatedSize, 'evidence'>
-  /** For the files. */
-  readonly change?: SizeChange
-  readonly offer?: Omit<SizeOffer, 'evidence' | keyof Stance>
-}
+/** An offer before `recommend` has taken a position on it. */
+export type SizeQuestion = Offer & OfferFacts
 
-export interface AdviceInput {
+/** The servers at one step of a calculation. */
+export interface SizingState {
   readonly production: Production
   /** Before any change. */
   readonly today: Provision
-  /** With the changes and accepted offers of the advice before this one. */
+  /** With the changes so far. */
   readonly provision: Provision
+  /** For `provision`. */
+  readonly prediction: ResourcePrediction
 }
 
-/** Null: the size does not apply to these servers. */
-export type Adviser = (input: AdviceInput) => Advice | null
-
-export function changeTo({ today }: AdviceInput, key: SizedKey, to: number): SizeChange {
-  return { key, from: todayOf(today, key)?.toString() ?? null, to: String(to) }
+export function stateOf(production: Production, today: Provision, provision: Provision): SizingState {
+  return { production, today, provision, prediction: predict(production, provision) }
 }
 
-/** Null for a setting that zktune has not seen. */
-export function todayOf({ values, hasFiles }: Provision, key: SizedKey): number | null {
-  const isSetting = !/^(size$|jvm\.|container\.)/.test(key)
-  return isSetting && !hasFiles ? null : values[key]
+export function changeTo({ today }: SizingState, key: SizedKey, to: number): SizeChange {
+  return { key, from: seenValue(today, key)?.toString() ?? null, to: String(to) }
 }
 
 /** Only production can show that a lower value is enough, so each key is a loss that the user accepts. */
-export function offerOf(
-  name: string,
-  changes: readonly SizeChange[],
-  gain: string,
-  question: string,
-): Omit<SizeOffer, 'evidence' | keyof Stance> {
+export function offerOf(name: string, changes: readonly ValueChange[], gain: string, question: string): SizeQuestion {
   return {
     name,
     changes,
@@ -92,18 +80,4 @@ export function offerOf(
     losses: changes.map(({ key }) => key),
     isAccepted: false,
   }
-}
-
-export const TREE_FACTS: readonly FigureName[] = ['znodes', 'dataBytes', 'snapshotBytes']
-export const CLIENT_FACTS: readonly FigureName[] = ['sessions', 'localSessions', 'connections']
-
-export function periodsOf(production: Production, names: readonly FigureName[]): readonly string[] {
-  return [...new Set(names.flatMap((name) => production[name] ?? []).map(periodText))]
-}
-
-function periodText({ period }: Fact): string {
-  if (period === null) return 'stated values'
-  if (period.kind === 'moment') return 'one reading'
-  if (period.seconds === null) return period.kind === 'uptime' ? 'the time since the start' : 'an unknown period'
-  return `${period.kind === 'uptime' ? 'an uptime' : 'a period'} of ${durationText(1_000 * period.seconds, 2)}`
 }

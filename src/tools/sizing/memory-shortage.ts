@@ -1,9 +1,9 @@
-/** Machines whose memory is too small. No edit of a file can fix this, so it comes before all other advice. */
+/** Machines whose memory is too small for the files as they are written. */
 import { MIB } from '../../base/kernel/units.ts'
 import { memoryFor } from '../../advice/sizing/memory.ts'
-import { MORE_MEMORY } from './memory-advice.ts'
 import { sizeValue } from './size-text.ts'
 import type { Sizing } from './sizing.ts'
+import { MORE_MEMORY } from './larger-sizes.ts'
 
 export interface MemoryShortage {
   readonly statedMiB: number

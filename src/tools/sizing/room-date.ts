@@ -3,9 +3,9 @@ import { DAY_SECONDS } from '../../base/kernel/units.ts'
 import { DAILY_GROWTH, grown } from '../../config/production/growth.ts'
 import { factsFrom, type Fact, type FigureName, type Production } from '../../config/production/production.ts'
 import { liveHeapPerServer, treeIn } from '../../advice/sizing/demand.ts'
-import { snapshotBytesOf } from '../../advice/sizing/full-sync.ts'
 import type { Provision } from '../../advice/sizing/provision.ts'
 import { isExceeded, roomOf, type Room } from '../../advice/sizing/room.ts'
+import { snapshotBytesOf } from '../../advice/sizing/snapshot-model.ts'
 
 /** Two weeks give dates within a year. */
 const HORIZON_PER_HISTORY = 26

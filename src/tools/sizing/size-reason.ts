@@ -4,8 +4,8 @@ import { diskDemand, fullSyncMsIn, treeIn } from '../../advice/sizing/demand.ts'
 import { PURGE_HOURS } from '../../advice/sizing/disk.ts'
 import { fullSyncText } from '../../advice/sizing/full-sync.ts'
 import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../advice/sizing/provision.ts'
-import { keptBytesOn } from '../../advice/sizing/room.ts'
 import type { Sizing } from './sizing.ts'
+import { keptBytesOn } from '../../advice/sizing/limits.ts'
 
 /** Why a change needs no question. */
 export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommended, sizes }: Sizing): string {
@@ -15,7 +15,7 @@ export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommend
     case 'jvm.heapMiB':
       return `The live heap needs ${sizeText(liveHeapBytes ?? 0)}, and the collector needs headroom beside it.${isUnseen ? ' Keep a larger heap.' : ` The cost: the process takes up to ${sizeText(MIB * ((recommended.values[key] ?? 0) - (today ?? 0)))} more memory.`}`
     case 'container.memoryMiB':
-      return 'The JVM needs memory beside its heap. The memory request rises too, so each node needs that much memory.'
+      return 'The JVM needs memory beside its heap. Each node or machine must have that much.'
     case 'autopurge.purgeInterval': {
       const need =
         recommended.values[key] === PURGE_HOURS.busy
@@ -26,7 +26,7 @@ export function sizeReason(key: SizedKey, { production, liveHeapBytes, recommend
     case VOLUME_KEY:
     case LOG_VOLUME_KEY:
       if (treeIn(production) === null) return 'Even a small tree needs this much space.'
-      return `The files take ${sizeText(keptBytesOn(key, production, recommended) ?? 0)} before a purge.`
+      return `The files take ${sizeText(keptBytesOn(key, diskDemand(production, recommended).kept, recommended))} before a purge.`
     case 'initLimit':
       return `${fullSyncText(fullSyncMsIn(production) ?? 0)} The cost: a longer wait for a new leader that hangs.`
     default:

@@ -3,6 +3,7 @@ import { GIB, MIB } from '../../base/kernel/units.ts'
 import { partChangeText } from '../../config/deployment/change-keys.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import { coresText, counted, grouped, sizeText } from '../../base/text/numbers.ts'
+import type { Offer } from '../../config/deployment/offer.ts'
 
 const NAMES: Readonly<Record<string, string>> = {
   size: 'voters',
@@ -41,4 +42,8 @@ export function changeText({ key, from, to }: ValueChange): string {
   if (to === null) return `remove ${key}`
   const shown = (value: string): string => (key in NAMES ? sizeValue(key, Number(value)) : value)
   return `${sizeName(key)}${from === null ? '' : ` from ${shown(from)}`} to ${shown(to)}`
+}
+
+export function purgeLabel({ changes }: Pick<Offer, 'changes'>): string {
+  return changes[0]?.to === '1' ? 'an hourly purge' : 'a daily purge'
 }

@@ -1,36 +1,35 @@
-/** The sizes of an ensemble by calculation alone. */
-import { GIB } from '../../base/kernel/units.ts'
-import { sizeText } from '../../base/text/numbers.ts'
-import { defaultNumber, findKnob } from '../../config/catalogue/catalogue.ts'
-import type { ValueChange } from '../../config/deployment/fix.ts'
-import { hasConsent, mustBeOffer, type Offer, type Stance } from '../../config/deployment/offer.ts'
-import type { Clearance } from '../../advice/lint/edit-gate.ts'
-import { clientCount } from '../../config/production/derived-figures.ts'
-import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
-import type { Production } from '../../config/production/production.ts'
-import { ASSUMED_ZNODE_DATA_BYTES, diskDemand, liveHeapPerServer, treeIn } from '../../advice/sizing/demand.ts'
-import { PURGE_HOURS, volumeFor } from '../../advice/sizing/disk.ts'
+/**
+ * The sizes of an ensemble by calculation alone. It predicts what the servers need, tries the known cures for what does not fit,
+ * and raises the limits that are still too low. Every result describes one configuration: the files as they are written.
+ */
+import { isPurged } from '../../advice/sizing/limits.ts'
+import { predict } from '../../advice/sizing/prediction.ts'
 import {
   downCount,
-  LOG_VOLUME_KEY,
+  HEAP_KEY,
+  PURGE_KEY,
+  seenValue,
   serverCount,
-  SIZED_SETTINGS,
   VOLUME_KEY,
+  withEdits,
   withValues,
   type Provision,
   type SizedKey,
 } from '../../advice/sizing/provision.ts'
-import { keptBytesOn, type Room } from '../../advice/sizing/room.ts'
-import { offerOf, todayOf } from './advice.ts'
-import type { Advice, Adviser, CalculatedSize, OfferFacts, SizeChange, SizeOffer } from './advice.ts'
-import { logVolumeAdvice, purgeAdvice, volumeAdvice } from './disk-advice.ts'
-import { addressLimitAdvice, connectionLimitAdvice, initLimitAdvice, openFilesAdvice } from './limit-advice.ts'
-import { heapAdvice, memoryAdvice, neededMemoryMiB } from './memory-advice.ts'
-import { offerFacts, withoutGuessedChange } from './offer-facts.ts'
-import { serverCountAdvice } from './server-count-advice.ts'
-import { evidenceOf, type SizeEvidence } from './size-evidence.ts'
-import { sizeName, sizeValue, sizeOfferNames } from './size-text.ts'
+import type { Room } from '../../advice/sizing/room.ts'
+import { evidenceOf } from '../../advice/sizing/size-evidence.ts'
+import type { Production } from '../../config/production/production.ts'
+import { offerOf, stateOf, type CalculatedSize, type SizeChange, type SizeOffer, type SizingState } from './advice.ts'
+import { cureText, needsText, sizeClauses, type Outcome } from './change-effects.ts'
+import { chooseCures, type CureChoice, type OtherProposals } from './cure-choice.ts'
+import type { Cure } from './cures.ts'
+import { PURGE_OFFER } from './larger-sizes.ts'
+import { resized, unresized, type Resized } from './resizing.ts'
 import { datedRoomOf } from './room-date.ts'
+import { shortagesOf, type Shortage } from './shortages.ts'
+import { NO_CONSENT, reviewed, type ConsentRules } from './size-consent.ts'
+import { notesOn } from './size-notes.ts'
+import { MEMORY_KEY } from '../../config/deployment/limit-edits.ts'
 
 export interface Sizing {
   readonly production: Production
@@ -41,283 +40,160 @@ export interface Sizing {
   readonly sizes: readonly CalculatedSize[]
   /** The nearest limit first. */
   readonly room: { readonly today: readonly Room[]; readonly recommended: readonly Room[] }
-  /** Those of accepted offers included. */
+  /** The new sizes, those of accepted offers included. */
   readonly changes: readonly SizeChange[]
+  /** The written settings that make the data and load fit, accepted ones included. Absent in earlier releases. */
+  readonly cures?: readonly WrittenCure[]
   readonly offers: readonly SizeOffer[]
+  /** The heap and the volumes that are too small today. Absent in earlier releases. */
+  readonly shortages?: readonly Shortage[]
   /** The servers with the changes. */
   readonly recommended: Provision
   /** Assumptions and missing facts, in full sentences. */
   readonly notes: readonly string[]
 }
 
-interface Dependence {
-  readonly key: SizedKey
-  readonly sizeFor: (production: Production, provision: Provision) => number
+interface WrittenCure extends Pick<Cure, 'name' | 'changes'> {
+  /** Why it helps, by how much, and its cost. */
+  readonly reason: string
 }
 
-const onPurge = (volume: SizedKey): Dependence => ({
-  key: 'autopurge.purgeInterval',
-  sizeFor: (production, provision) => volumeFor(keptBytesOn(volume, production, provision) ?? 0) / GIB,
-})
-
-/** The sizes that follow from another one. */
-const FOLLOWS: Partial<Record<SizedKey, Dependence>> = {
-  'container.memoryMiB': {
-    key: 'jvm.heapMiB',
-    sizeFor: (_, provision) => neededMemoryMiB(provision.values['jvm.heapMiB'] ?? 0, provision),
-  },
-  [VOLUME_KEY]: onPurge(VOLUME_KEY),
-  [LOG_VOLUME_KEY]: onPurge(LOG_VOLUME_KEY),
+interface Inputs extends Pick<SizingState, 'production' | 'today'> {
+  readonly others: OtherProposals
+  readonly rules: ConsentRules
 }
 
-const NOTED_SAVING = { dailyBytes: 10 * GIB, share: 0.3 } as const
-const MANY_WATCHES = 1_000_000
-const MANY_SESSIONS = 10_000
-
-/** `recommend` gives the position. Without it, each offer stays open. */
-type OfferReview = (offer: Offer & OfferFacts) => Stance
-
-type Gate = (change: SizeChange) => Clearance
-
-interface Rules {
-  readonly review: OfferReview
-  readonly gate: Gate
-  /** The heap of another change, such as a measured one; 0: none. */
-  readonly decidedHeapMiB: number
+/** The servers after one decision on all cures and offers. */
+interface Decided extends Resized, Outcome {
+  readonly cures: CureChoice
 }
 
-/**
- * @param others changes that are decided already
- */
+const NO_OTHERS: OtherProposals = { decided: [], open: [], isMeasured: false }
+
 export function sizingOf(
   production: Production,
   today: Provision,
-  accepted: readonly string[] = [],
-  others: readonly ValueChange[] = [],
-  review: OfferReview = ({ gain }) => ({ position: 'your-choice', reason: gain }),
-  gate: Gate = () => ({ kind: 'clear' }),
+  options: Partial<ConsentRules & OtherProposals> = {},
 ): Sizing {
-  const start = others.reduce(withOtherChange, today)
-  const decidedHeapMiB = Number(others.find(({ key }) => key === 'jvm.heapMiB')?.to ?? 0)
-  const rules = { review, gate, decidedHeapMiB }
-  const sizing = advised(production, today, start, accepted, rules)
-  const offers = sizing.offers.map((offer) =>
-    withConsequences(offer, sizing, advised(production, today, start, [...accepted, offer.name], rules)),
+  const inputs = { production, today, others: { ...NO_OTHERS, ...options }, rules: { ...NO_CONSENT, ...options } }
+  const written = decided(inputs)
+  const accepting = (names: readonly string[]): Decided => decided(withAccepted(inputs, names))
+  const { cures, changes } = written
+  const textOf = (cure: Cure): string =>
+    cures.written.includes(cure)
+      ? cureText(
+          cure,
+          outcomeWith(
+            cures.written.filter((each) => each !== cure),
+            inputs,
+          ),
+          written,
+        )
+      : cureText(
+          cure,
+          written,
+          accepting([cure.name]),
+          [...cures.awaited].flatMap(([key, set]) => (set.includes(cure) ? key : [])),
+        )
+  const ofCures = cures.offered.map((cure) => {
+    const { name, question = '', losses = [] } = cure
+    const offer = { ...offerOf(name, cure.changes, textOf(cure), question), losses }
+    return reviewed(offer, evidenceOf(VOLUME_KEY, production), inputs.rules)
+  })
+  const outcomes = new Map(
+    written.offers.flatMap(({ name, isAccepted }) => (isAccepted ? [] : [[name, accepting([name])] as const])),
   )
-  return { ...sizing, sizes: inOnePlan(sizing), offers }
+  return {
+    ...describedAs(written.provision, production, today, written.sizes),
+    sizes: written.sizes.map((size) => withLeadingSize(size, written, outcomes)),
+    changes,
+    cures: cures.written.map((cure) => ({ name: cure.name, changes: cure.changes, reason: textOf(cure) })),
+    offers: [...ofCures, ...written.offers.map((offer) => withNeeds(offer, written, outcomes.get(offer.name)))],
+    shortages: shortagesOf(stateOf(production, today, today), written, cures.awaited, accepting),
+  }
 }
 
-/** Each adviser sees the changes of those before it: fewer servers need more heap, and more heap needs more memory. */
-function advised(
+/** The parts of a sizing that follow from the servers with their changes. */
+export function describedAs(
+  provision: Provision,
   production: Production,
   today: Provision,
-  start: Provision,
-  accepted: readonly string[],
-  { review, gate, decidedHeapMiB }: Rules,
-): Sizing {
-  const sizes: CalculatedSize[] = []
-  const changes: SizeChange[] = []
-  const offers: SizeOffer[] = []
-  let provision = start
-  const ask = <Answer extends Advice | null>(adviser: (...input: Parameters<Adviser>) => Answer): Answer => {
-    const input = { production, today, provision }
-    const advice = adviser(input)
-    if (advice === null) return advice
-    const evidence = evidenceFor(advice, production, provision)
-    const supported = withoutGuess(advice, evidence, production)
-    const wanted = withoutLowering(withoutGuessedChange(supported, evidence, input), today)
-    const { size, change, offer: asked } = afterGate(wanted, gate)
-    const known = asked && { ...asked, ...offerFacts(asked, input) }
-    const offer = known && { ...known, ...review(known) }
-    const isAccepted = offer !== undefined && hasConsent(accepted, offer.name, offer.position)
-    const proposal = offer?.name ?? change?.key
-    sizes.push({ ...size, evidence, ...(proposal && { proposal }) })
-    if (offer !== undefined) offers.push({ ...offer, isAccepted, evidence })
-    for (const each of [...(change === undefined ? [] : [change]), ...(isAccepted ? offer.changes : [])]) {
-      changes.push(each)
-      provision = withChange(provision, each)
-    }
-    return supported as Answer
-  }
-  ask(serverCountAdvice)
-  const heap = ask((input) => (decidedHeapMiB > 0 ? withoutSmallerHeap(heapAdvice(input)) : heapAdvice(input)))
-  if (decidedHeapMiB > (provision.values['jvm.heapMiB'] ?? 0))
-    provision = withValues({ ...provision, heapShare: null }, { 'jvm.heapMiB': decidedHeapMiB })
-  ask((input) => memoryAdvice(input, heap))
-  for (const adviser of [purgeAdvice, volumeAdvice, logVolumeAdvice]) ask(adviser)
-  for (const adviser of [openFilesAdvice, addressLimitAdvice, connectionLimitAdvice, initLimitAdvice]) ask(adviser)
+  sizes: readonly CalculatedSize[],
+): Pick<Sizing, 'production' | 'servers' | 'liveHeapBytes' | 'room' | 'recommended' | 'notes'> {
   // New servers get the calculated heap.
-  if (!today.hasFiles)
-    provision = withValues(provision, { 'jvm.heapMiB': provision.values['jvm.heapMiB'] ?? heap.size.calculated })
-  const isSeen = ({ key }: Room): boolean => today.hasFiles || (key !== VOLUME_KEY && todayOf(today, key) !== null)
+  const heapMiB = provision.values[HEAP_KEY] ?? sizes.find(({ key }) => key === HEAP_KEY)?.calculated ?? null
+  const recommended = today.hasFiles ? provision : withValues(provision, { [HEAP_KEY]: heapMiB })
+  const isSeen = ({ key }: Room): boolean => today.hasFiles || (key !== VOLUME_KEY && seenValue(today, key) !== null)
   return {
     production,
-    servers: { count: serverCount(provision), down: downCount(provision) },
-    liveHeapBytes: liveHeapPerServer(production, provision),
-    sizes,
-    room: {
-      today: datedRoomOf(production, today).filter(isSeen),
-      recommended: datedRoomOf(production, provision),
-    },
-    changes,
-    offers,
-    recommended: provision,
-    notes: notesOn(production, start),
+    servers: { count: serverCount(recommended), down: downCount(recommended) },
+    liveHeapBytes: predict(production, recommended).heap?.liveBytes ?? null,
+    room: { today: datedRoomOf(production, today).filter(isSeen), recommended: datedRoomOf(production, recommended) },
+    recommended,
+    notes: notesOn(production, today),
   }
 }
 
-function withoutSmallerHeap(advice: Advice): Advice {
-  return advice.size.verdict === 'larger-than-needed' ? { size: { ...advice.size, verdict: 'enough' } } : advice
+function decided(inputs: Inputs): Decided {
+  const { production, today, others, rules } = inputs
+  const first = resized(inputs, unresized(withEdits(today, others.decided)), rules, ['size', PURGE_KEY])
+  const purge = first.offers.find(({ name, isAccepted }) => name === PURGE_OFFER && !isAccepted)
+  const cures = chooseCures(
+    stateOf(production, today, first.provision),
+    isPurged(first.provision) ? purge : undefined,
+    others,
+    rules,
+  )
+  return { ...outcomeWith(cures.written, inputs), cures }
 }
 
-/** The verdicts on the memory for a known heap, and on an hourly purge or none, do not depend on production. */
-function evidenceFor(
-  { size: { key, today, verdict } }: Advice,
-  production: Production,
-  { values }: Provision,
-): SizeEvidence {
-  const isCertain =
-    (key === 'container.memoryMiB' &&
-      values['jvm.heapMiB'] !== null &&
-      values[key] === today &&
-      verdict !== 'larger-than-needed') ||
-    (key === 'autopurge.purgeInterval' && today !== null && today <= PURGE_HOURS.busy)
-  return isCertain ? { kind: 'facts', lacks: [], helps: null } : evidenceOf(key, production)
+function outcomeWith(cures: readonly Cure[], inputs: Inputs): Resized & Outcome {
+  const { production, today, others, rules } = inputs
+  // An accepted purge stays, even if a cure makes it unnecessary.
+  const keys: readonly SizedKey[] = rules.accepted.includes(PURGE_OFFER) ? ['size', PURGE_KEY] : []
+  const first = resized(inputs, unresized(withEdits(today, others.decided)), rules, keys)
+  const provision = withEdits(
+    first.provision,
+    cures.flatMap(({ changes }) => changes),
+  )
+  const result = resized(inputs, { ...first, provision }, rules)
+  const prediction = predict(production, result.provision)
+  const placeOf = ({ key }: CalculatedSize): number => prediction.limits.findIndex((limit) => limit.key === key)
+  return { ...result, sizes: result.sizes.toSorted((one, other) => placeOf(one) - placeOf(other)), prediction }
 }
 
-/** A user who states a tree asks for the sizes of that tree, and keeps the offer with its question. */
-function withoutGuess(advice: Advice, { kind, lacks, helps }: SizeEvidence, { dataBytes }: Production): Advice {
-  const { size } = advice
-  if (kind !== 'guess' || (size.verdict !== 'enough' && size.verdict !== 'larger-than-needed')) return advice
-  const why = `${size.why} Unknown: ${lacks.map((name) => FACT_KINDS[name].label).join(', ')}. ${helps ?? ''}`.trim()
-  return { ...(dataBytes?.basis === 'stated' ? advice : {}), size: { ...size, verdict: 'unknown', why } }
+function withAccepted(inputs: Inputs, names: readonly string[]): Inputs {
+  const { others, rules } = inputs
+  const taken = others.open.filter(({ name }) => names.includes(name))
+  return {
+    ...inputs,
+    others: { ...others, decided: [...others.decided, ...taken.flatMap(({ changes }) => changes)] },
+    rules: { ...rules, accepted: [...rules.accepted, ...names] },
+  }
 }
 
-/** The memory for the calculated heap, and the volumes for the calculated purge, if these are proposed. */
-function inOnePlan({ production, sizes, recommended }: Sizing): readonly CalculatedSize[] {
-  return sizes.map((size) => {
-    const { key, sizeFor } = FOLLOWS[size.key] ?? {}
-    const leading = sizes.find((each) => each.key === key && each.proposal !== undefined)?.calculated ?? null
-    if (key === undefined || leading === null || size.calculated === null) return size
-    const value = sizeFor?.(production, withValues(recommended, { [key]: leading })) ?? size.calculated
-    return value === size.calculated ? size : { ...size, withCalculated: { key, value } }
-  })
-}
-
-/** Names the other resources that an offer changes. @param accepted the sizes with this offer */
-function withConsequences(offer: SizeOffer, open: Sizing, accepted: Sizing): SizeOffer {
-  const isOwn = (key: SizedKey): boolean => offer.changes.some((change) => change.key === key)
-  const clauses = open.sizes.flatMap(({ key, calculated }) => {
-    const next = accepted.sizes.find((size) => size.key === key)?.calculated ?? null
-    // An offer for the heap names its memory itself.
-    const isNamed = isOwn(key) || (key === 'container.memoryMiB' && isOwn('jvm.heapMiB'))
-    if (isNamed || calculated === null || next === null || next === calculated) return []
-    return `${sizeName(key)} ${sizeValue(key, next)} instead of ${sizeValue(key, calculated)}`
-  })
-  if (clauses.length === 0) return offer
-  const needs = `Each server then needs: ${clauses.join('; ')}.`
+/** Names the other sizes that an open offer changes. An offer for the heap names its memory itself. */
+function withNeeds(offer: SizeOffer, written: Outcome, accepted: Outcome | undefined): SizeOffer {
+  const own = offer.changes.flatMap(({ key }) => (key === HEAP_KEY ? [key, MEMORY_KEY] : key))
+  const needs = accepted === undefined ? '' : needsText(sizeClauses(written, accepted, own))
+  if (needs === '') return offer
   const reason = offer.position === 'your-choice' ? `${offer.reason} ${needs}` : offer.reason
   return { ...offer, gain: `${offer.gain} ${needs}`, reason }
 }
 
-/** A change reaches all servers, so it would lower the value of one that has more than the others. */
-function withoutLowering(advice: Advice, { highest }: Provision): Advice {
-  const { size, change } = advice
-  const most = change === undefined ? undefined : highest[change.key]
-  if (change === undefined || most === undefined || !mustBeOffer(change.key, most, Number(change.to))) return advice
-  const name = sizeOfferNames(change.key).same
-  const gain = 'All servers get the same value, and the lowest one is raised.'
-  const question = `Your servers differ, and one has ${most} instead of ${change.to}. Can it do with less? If not, raise only the others.`
-  return { size, offer: offerOf(name, [change], gain, question) }
-}
-
-/** The later sizes must not count on a change that is not made. */
-function afterGate(advice: Advice, gate: Gate): Advice {
-  const { size, change } = advice
-  if (change === undefined) return advice
-  const clearance = gate(change)
-  if (clearance.kind === 'clear') return advice
-  if (clearance.kind === 'refused') return { size: { ...size, verdict: 'unknown' } }
-  const name = sizeOfferNames(change.key).plain
-  return {
-    size: { ...size, verdict: 'unknown' },
-    offer: { ...offerOf(name, [change], size.why, clearance.question), losses: [] },
-  }
-}
-
-function withOtherChange(provision: Provision, { key, to }: ValueChange): Provision {
-  if (key === 'jvm.collector') return { ...provision, usesZgc: to === 'Z' }
-  if (key === 'watchManagerName')
-    return { ...provision, hasWatchBitmaps: to?.endsWith('WatchManagerOptimized') === true }
-  const sized = SIZED_SETTINGS.find((each) => each === key)
-  if (sized === undefined) return provision
-  const value = Number(to ?? findKnob(key)?.default)
-  return Number.isNaN(value) ? provision : withValues(provision, { [sized]: value })
-}
-
-function withChange(provision: Provision, { key, to }: SizeChange): Provision {
-  const changed = withValues(provision, { [key]: Number(to) })
-  if (key === 'jvm.heapMiB') return { ...changed, heapShare: null }
-  if (key !== 'container.memoryMiB' || provision.heapShare === null) return changed
-  return withValues(changed, { 'jvm.heapMiB': Math.floor(provision.heapShare * Number(to)) })
-}
-
-function lowSnapCountNote(production: Production, provision: Provision): string | false {
-  const snapCount = defaultNumber('snapCount')
-  const own = diskDemand(production, provision).dailyBytes
-  const usual = diskDemand(production, withValues(provision, { snapCount })).dailyBytes
-  return (
-    own - usual >= Math.max(NOTED_SAVING.dailyBytes, NOTED_SAVING.share * own) &&
-    `With the default snapCount=${snapCount}, a server writes ${sizeText(usual)} a day instead of ${sizeText(own)}. A restart then replays a longer log.`
-  )
-}
-
-/** The facts that the sizes do not count, each with its flag. */
-export function missingDemand(production: Production): readonly string[] {
-  const { watches, writesPerSecond } = production
-  return [
-    ...(treeIn(production) === null ? ['the tree (--tree)'] : []),
-    ...(watches === undefined ? ['watches (--watches)'] : []),
-    ...(clientCount(production) === null ? ['clients (--idle-sessions)'] : []),
-    ...(writesPerSecond === undefined ? ['writes (--average-writes)'] : []),
-  ]
-}
-
-export const UNSEEN_SETTINGS =
-  'zktune has not seen your settings. Specify your zoo.cfg, Compose or Kubernetes file to get a diff.'
-
-function notesOn(production: Production, provision: Provision): readonly string[] {
-  const { values, hasFiles, hasWatchBitmaps } = provision
-  const { znodes, dataBytes, watches } = production
-  const hasTree = treeIn(production) !== null
-  const missing = missingDemand(production)
-  const isMoment = [znodes, dataBytes, watches, production.connections].some((fact) => fact?.period?.kind === 'moment')
-  return [
-    lowSnapCountNote(production, provision),
-    isMoment &&
-      'One reading shows no peak. Add --from with the URL of Prometheus or readings from your busiest hours, or add a margin with --grow.',
-    missing.length > 0 &&
-      `Unknown, and not counted: ${missing.join(', ')}. State them, or add --from with your servers or their mntr output.`,
-    hasTree &&
-      (znodes === undefined || dataBytes === undefined) &&
-      `The tree is known only in part, so zktune assumes ${sizeText(ASSUMED_ZNODE_DATA_BYTES)} for the path and value of a znode. Smaller znodes need more heap for the same data.`,
-    (watches?.value ?? 0) >= MANY_WATCHES &&
-      !hasWatchBitmaps &&
-      'Clients set all their watches again after each lost connection. If many watch the same paths, WatchManagerOptimized saves most of their heap, but it breaks addWatch. Without --quick, zktune measures it.',
-    (production.sessions?.value ?? 0) >= MANY_SESSIONS &&
-      'Opening or closing a session is a write on all servers, so clients that connect together can overload the leader. Local sessions avoid that write, but expire at each election. Without --quick, zktune measures them.',
-    values.size === null && 'The number of servers is unknown, so zktune assumes 3. State it with --servers.',
-    !hasFiles && UNSEEN_SETTINGS,
-  ].filter((note) => note !== false)
-}
-
-/** A rare risk, which only the page names. */
-export function aclNotes(production: Production): readonly string[] {
-  const { acls, liveHeapBytes } = production
-  const isCounted = (acls !== undefined && acls.basis !== 'estimated') || liveHeapBytes !== undefined
-  return treeIn(production) === null || isCounted
-    ? []
-    : ['The live heap can double if each znode has its own ACL. Add --from with a new snapshot to count the ACLs.']
+/** Fills the field `withCalculated`. */
+function withLeadingSize(
+  size: CalculatedSize,
+  { sizes }: Outcome,
+  outcomes: ReadonlyMap<string, Outcome>,
+): CalculatedSize {
+  const key = size.key === MEMORY_KEY ? HEAP_KEY : PURGE_KEY
+  const outcome = outcomes.get(sizes.find((each) => each.key === key)?.proposal ?? '')
+  const value = outcome?.sizes.find((each) => each.key === size.key)?.calculated ?? null
+  const follows = size.key === MEMORY_KEY || size.key.endsWith('olumeGiB')
+  return follows && value !== null && size.calculated !== null && value !== size.calculated
+    ? { ...size, withCalculated: { key, value } }
+    : size
 }
 
 /** The value for new servers: the recommended one, else the calculated one; null: unknown. */

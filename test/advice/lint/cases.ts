@@ -114,6 +114,7 @@ export const STANDALONE_CASES: readonly Case[] = [
 
 /** Added to `CLEAN_ENSEMBLE`, in place of its lines with the same keys. */
 export const ENSEMBLE_CASES: readonly Case[] = [
+  ['snapCount=1000000', 'log-files-unbounded'],
   ['server.4=zk4:2888:3888', 'even-number-of-voters'],
   ['server.4=zk4:2888', 'server-line-format'],
   ['server.2=zk2:2888:3888 ', 'server-line-trailing-blank'],

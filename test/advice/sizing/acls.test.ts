@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { stated } from '../../../src/config/production/production.ts'
 import { liveHeapPerServer } from '../../../src/advice/sizing/demand.ts'
-import { provisionOf } from '../../../src/tools/sizing/provision-of.ts'
+import { provisionOf } from '../../../src/advice/sizing/provision-of.ts'
 
 // Source: jcmd GC.class_histogram of Apache 3.9.7 on Java 17, with and without these ACLs.
 test.each([

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
-import { diskUse, fullLogTransactions, meanLogTransactions } from '../../../src/advice/sizing/disk-use.ts'
+import { diskUse } from '../../../src/advice/sizing/disk-use.ts'
+import { fullLogTransactions, meanLogTransactions } from '../../../src/advice/sizing/snapshot-model.ts'
 
 test.each([
   ['snapCount', 10, 0],

@@ -159,7 +159,7 @@ test('a Compose file changes only in the lines of the changes', () => {
 
 test('a change that the format cannot take is listed to be made by hand', () => {
   const page = recommendFor({ 'compose.yaml': COMPOSE }, withSearched('size', '1', '3')).get('RECOMMENDATION.md')
-  expect(page).toContain('The diff does not include these, so change them by hand: `size`.')
+  expect(page).toContain('The diff does not include these, so change them by hand: the voters.')
   expect(page).not.toContain('zktune verify')
 })
 

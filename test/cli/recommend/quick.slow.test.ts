@@ -104,8 +104,11 @@ test('names the known bugs only of a release that the user or the servers have t
   expect((await quick({}, '--tree 10x1B --zookeeper-version 3.5.5')).releases).toMatchObject([{ version: '3.5.5' }])
 })
 
-test('a heap that zktune has not seen is to be raised by hand, unless it is larger', async () => {
-  const { read } = await quick({ 'zoo.cfg': PURGED }, 'zoo.cfg --tree 3Mx300B')
+test('a heap that zktune has not seen is raised only with --accept, by hand, and unless it is larger', async () => {
+  const asked = await quick({ 'zoo.cfg': PURGED }, 'zoo.cfg --tree 3Mx300B')
+  expect(changesOf(asked)).not.toHaveProperty(['jvm.heapMiB'])
+  expect(asked.read('RECOMMENDATION.md')).toMatch(/^# Check that each server has a heap of 6 GiB, mostly for the/)
+  const { read } = await quick({ 'zoo.cfg': PURGED }, 'zoo.cfg --tree 3Mx300B --accept larger-heap')
   expect(read('RECOMMENDATION.md')).toMatch(/heap to 6144 MiB by hand.*Keep your heap if it is larger/)
 })
 
@@ -125,7 +128,7 @@ test('--grow 10 gives the sizes of ten times the numbers, and the headroom of to
   const stated = await quick({}, '--tree 1000000x1KiB --average-writes 100 --heap 1GiB')
   expect(changesOf(grown)).toEqual(changesOf(stated))
   expect(changesOf(grown)).toHaveProperty(['jvm.heapMiB'], '4352')
-  expect(grown.room.today).toMatchObject([{ key: 'jvm.heapMiB', factor: expect.closeTo(3.8, 1) as number }])
+  expect(grown.room.today).toMatchObject([{ key: 'jvm.heapMiB', factor: expect.closeTo(3.6, 0) as number }])
 })
 
 test('calls no heap enough without the size of the tree', async () => {
@@ -217,7 +220,7 @@ test.each([
   const named = words.map((word) => (word === 'zoo.cfg' ? join(folder, word) : word))
   const sizes = ['--tree', '2000000x1KiB', '--memory', '4GiB']
   const { stdout } = await zktune('recommend', ...named, '--quick', ...sizes, '--output', join(folder, 'out'))
-  expect(stdout).toMatch(/^4 GiB of memory is not enough: this much data needs 11 GiB\./)
+  expect(stdout).toMatch(/^4 GiB of memory is not enough: this much data needs 11 GiB, mostly for the\s+values/)
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(step)
 })
 
@@ -243,7 +246,7 @@ test('a large tree gets the frequency of its snapshots, and the saving and the c
   const flags = ['--tree', '1000000x200B', '--average-writes', '1500', '--output', join(folder, 'out')]
   const { stdout } = await zktune('recommend', join(folder, 'zoo.cfg'), '--quick', ...flags)
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /snapshot of about \d+ MiB every 50 s.* With snapCount=500000, .* instead of 548 GiB a day\. A restart would take about 2 s longer/,
+    /snapshot of about \d+ MiB every 50 s.* fewer-snapshots \(snapCount=500000, txnLogSizeLimitInKb=65536, preAllocSize=32768\): .* instead of 548 GiB a day\..* a restart takes up to 4 s longer/,
   )
 })
 

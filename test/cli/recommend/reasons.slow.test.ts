@@ -31,21 +31,22 @@ const ENSEMBLE = ['initLimit=10', 'syncLimit=5', ...members(3, 'zkN.invalid')]
 const PURGE = 'autopurge.purgeInterval=24'
 
 test.each([
-  [[], 'Turn on autopurge in zoo.cfg: old snapshots will fill the disk'],
-  [
-    ['maxClientCnxn=300'],
-    'Turn on autopurge: old snapshots will fill the disk. Also replace maxClientCnxn with maxClientCnxns in zoo.cfg (written only with --accept)',
-  ],
+  [[], 'Turn on autopurge in zoo.cfg: old snapshots will fill the disk', '## Changes'],
+  [['maxClientCnxn=300'], 'Turn on autopurge: old snapshots will fill the disk', '## Changes'],
   [
     [PURGE, 'maxClientCnxn=300'],
     'Replace maxClientCnxn with maxClientCnxns in zoo.cfg (written only with --accept): ZooKeeper ignores a setting that it does not know',
+    '## Rollout',
   ],
   [
     ['forceSync=no'],
-    'This configuration can lose data. Remove forceSync (written only with --accept): a power failure can lose acknowledged writes. Also turn on autopurge in zoo.cfg. Old snapshots pile up on the disk',
+    'Remove forceSync (written only with --accept): a power failure can lose acknowledged writes',
+    'This configuration can lose data.',
   ],
-])('the headline for %j has the most important change with its reason, and then the others', async (lines, title) => {
-  expect((await pageFor('zoo.cfg', [...ENSEMBLE, ...lines])).split('\n')[0]).toBe(`# ${title}`)
+])('the title for %j is the most important change with its reason', async (lines, title, next) => {
+  const [first, , second] = (await pageFor('zoo.cfg', [...ENSEMBLE, ...lines])).split('\n\n')
+  expect(first).toBe(`# ${title}`)
+  expect(second).toMatch(next.startsWith('##') ? /^## / : next)
 })
 
 test('the diff is on the first page', async () => {

@@ -14,9 +14,9 @@ import { calculatedNotes } from '../../../src/report/compare/calculated-text.ts'
 import { compareDocument, compareText } from '../../../src/report/compare/compare-document.ts'
 import { htmlText } from '../../../src/report/document/html.ts'
 import { runCompare } from '../../../src/tools/compare/run-compare.ts'
-import { provisionOf, viewOf } from '../../../src/tools/sizing/provision-of.ts'
 import { written } from '../../files/folder.ts'
 import { measured } from '../../harness/trial/simulated-trial.ts'
+import { provisionOf, viewOf } from '../../../src/advice/sizing/provision-of.ts'
 
 type Values = Readonly<Record<string, string | number>>
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { adviceHeadline } from './advice-headline.ts'
 import { parseAllDocuments } from 'yaml'
 
 import { Secret } from '../../../src/base/kernel/secret.ts'
@@ -7,7 +8,6 @@ import { lint } from '../../../src/advice/lint/lint.ts'
 import { byFlag, withOrigins } from '../../../src/plan/model/origin.ts'
 import { readZooCfg } from '../../../src/config/zoocfg/zoo-cfg.ts'
 import { commentedText } from '../../../src/report/recommend/files/zoo-cfg-text.ts'
-import { headlineOf } from '../../../src/report/recommend/screen/headline.ts'
 import type { MeasuredRecommendation } from '../../../src/tools/recommend/decision/recommendation.ts'
 import { parseObjective } from '../../../src/tools/recommend/facts/objective.ts'
 import { headroomOf } from '../../../src/tools/recommend/race/headroom.ts'
@@ -125,7 +125,7 @@ test('the page begins with what lint reports in the recommended file, and lists 
   const fine = recommendationWith({ kind: 'already-fine', gain: null })
   const page = filesOf(fine, `${START}forceSync=no\n`).get('RECOMMENDATION.md') ?? ''
   expect(page).toMatch(
-    /^# This configuration can lose data.*Not enough time.*\n[^#]*forceSync is no[^]*The budget was too small /,
+    /^# This configuration can lose data\n[^#]*Not enough time.*\n[^#]*forceSync is no[^]*The budget was too small /,
   )
   expect(page).toMatch(
     /## Lint findings\n\n- \*\*error\*\*, start\.cfg:11: forceSync is no \(`force-sync-off`\)\. Fix: /,
@@ -161,9 +161,7 @@ test('a change measured on the built-in engine says how its effect differs on Ap
 
 test('the page has changes, rejected changes, capacity and risks', () => {
   const page = filesOf(recommendationWith()).get('RECOMMENDATION.md') ?? ''
-  expect(page).toMatch(
-    /^# Turn on autopurge: old snapshots will fill the disk\. Also .+ start.cfg\. With all changes: throughput 9,000 instead of 6,000/,
-  )
+  expect(page).toMatch(/^# Set .+ start.cfg.*: throughput 9,000 instead of 6,000/)
   expect(page).toContain('Gain: throughput +50 % (95 % interval +30 % to +70 %)')
   expect(page).toContain('`maxBatchSize=900` (was 20)')
   expect(page).toContain('| snapCount=300000 | not measured |')
@@ -202,7 +200,7 @@ test('the verdict distinguishes no gain from too much noise', () => {
   const answerFor = (low: number, high: number, trials: number): string => {
     const { race, ...rest } = recommendationWith({ kind: 'already-fine', gain: { ratio: 1.01, low, high } })
     const unchanged = { ...rest, proposals: [], race: { ...race, trialCount: trials } }
-    return headlineOf(unchanged)
+    return adviceHeadline(unchanged)
   }
   expect(answerFor(0.98, 1.04, 20)).toMatch(/^start.cfg is fine/)
   expect(answerFor(0.7, 1.9, 20)).toMatch(/^Not enough time/)

@@ -9,6 +9,7 @@ import { preparedResult, writeResult } from '../../../src/library/recommend/reco
 import type { Document } from '../../../src/report/document/document.ts'
 import type { MeasuredRecommendation } from '../../../src/tools/recommend/decision/recommendation.ts'
 import { decidedAgain, NEXT } from './recommendation-example.ts'
+import { provisionOf } from '../../../src/advice/sizing/provision-of.ts'
 
 /** Contents as latin1, by relative path. */
 export type Files = Readonly<Record<string, string>>
@@ -40,7 +41,11 @@ export function writeFor(
   const server = first && { ...first, text: new Secret(fixedText ?? first.text.reveal()) }
   const decided = decidedAgain({ ...recommendation, startFile: config }, server)
   using output = new OutputFolder(folder)
-  return writeResult(preparedResult(decided, { deployment, server, findings: [] }), output, NEXT).document
+  return writeResult(
+    preparedResult(decided, { deployment, server, findings: [], provision: provisionOf(deployment, {}) }),
+    output,
+    NEXT,
+  ).document
 }
 
 /** The files of a recommendation for a start.cfg, without the path of their temporary folder. @param start null: no file */

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { readDeployment } from '../../../src/files/server-files.ts'
 import { storesOf } from '../../../src/files/server-stores.ts'
 import { checkStore } from '../../../src/tools/access/store-check.ts'
-import { viewOf } from '../../../src/tools/sizing/provision-of.ts'
 import { written } from '../../files/folder.ts'
 import { serverIdentity } from '../../support/tls-certificates.ts'
 import { checkFiles } from '../../../src/tools/access/server-files.ts'
+import { viewOf } from '../../../src/advice/sizing/provision-of.ts'
 
 test.each([
   ['late', 'doubt', 'Repeat the check'],

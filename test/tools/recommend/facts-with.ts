@@ -1,8 +1,8 @@
 import { UNKNOWN_PRODUCTION } from '../../../src/config/production/production.ts'
 import { positionOnSize } from '../../../src/tools/recommend/decision/fact-proposals.ts'
 import type { RecommendFacts } from '../../../src/tools/recommend/facts/recommend-facts.ts'
-import { provisionOf } from '../../../src/tools/sizing/provision-of.ts'
 import { sizingOf } from '../../../src/tools/sizing/sizing.ts'
+import { provisionOf } from '../../../src/advice/sizing/provision-of.ts'
 
 /** The facts for a server, with the sizes that follow from them. */
 export function factsWith(given: Partial<RecommendFacts> = {}): RecommendFacts {
@@ -24,7 +24,7 @@ export function factsWith(given: Partial<RecommendFacts> = {}): RecommendFacts {
     production,
     accepted,
     provision: provisionOf(deployment, sized),
-    sizing: sizingOf(sized, provisionOf(deployment, sized), accepted, [], positionOnSize),
+    sizing: sizingOf(sized, provisionOf(deployment, sized), { accepted, review: positionOnSize }),
     ...given,
   }
 }

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
+import { adviceHeadline } from '../../report/recommend/advice-headline.ts'
 
 import { RealDisk } from '../../../src/base/io/real-disk.ts'
 import { Secret } from '../../../src/base/kernel/secret.ts'
@@ -12,7 +13,6 @@ import { continueCommand } from '../../../src/report/recommend/check-command.ts'
 import { measuredEnsemble } from '../../../src/report/recommend/files/new-ensemble.ts'
 import { newZooCfg } from '../../../src/report/recommend/files/new-zoo-cfg.ts'
 import { endingText } from '../../../src/report/recommend/page/method.ts'
-import { headlineOf, shownOutlook } from '../../../src/report/recommend/screen/headline.ts'
 import { outlookTable } from '../../../src/report/recommend/screen/outlook-table.ts'
 import { sizeChoiceText } from '../../../src/report/recommend/size-text.ts'
 import { endingOf } from '../../../src/tools/recommend/decision/ending.ts'
@@ -26,6 +26,7 @@ import { plannedChange } from './candidates/planned-change.ts'
 import { recommended, screenText } from './recommended.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 import { planWith } from './synthetic.ts'
+import { shownOutlook } from '../../../src/report/recommend/screen/advised-changes.ts'
 
 type Outcome = NonNullable<Parameters<typeof recommended>[2]>
 
@@ -63,7 +64,7 @@ test('an offer reaches the files only when it is accepted, which needs no new se
   const task = { candidates: [FAILOVER], isForProduction: true }
   const { recommendation } = await run('offer', task)
   expect(newZooCfg(measuredEnsemble(recommendation))).not.toContain('syncLimit=2')
-  expect(headlineOf(recommendation)).toBe('Wrote zoo.cfg and java.env for 3 new servers')
+  expect(adviceHeadline(recommendation)).toBe('Wrote zoo.cfg and java.env for 3 new servers')
   expect(recommendation.proposals[0]).toMatchObject({ position: 'your-choice', decision: 'offered' })
   expect(recommendation.proposals[0]?.reason).toMatch(
     /after a hang 6\S* instead of 12\S* s \(-50 %\). The cost: writes wait/,

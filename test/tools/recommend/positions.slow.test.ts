@@ -168,9 +168,10 @@ async function adviceFor(world: World) {
   }
 }
 
-test('calls the file of a quiet ensemble fine, and spends no trial on syncLimit', async () => {
+test('says that it tried no change for a quiet ensemble, and spends no trial on syncLimit', async () => {
   const { screen, on, tried } = await adviceFor({ figures: QUIET })
-  expect(screen).toMatch(/^No change was tried. zoo.cfg is fine/)
+  expect(screen).toMatch(/^No change was tried\./)
+  expect(screen).not.toMatch(/is fine|[Nn]o change (to \S+ )?is recommended/)
   expect(on('faster-failover')).toMatchObject({ position: 'not-worth-it', decision: 'offered' })
   expect(tried).toEqual(new Set([null]))
 })
@@ -191,7 +192,7 @@ test('measures the speed in slices, and the costs of all changes together withou
 describe('snapCount', () => {
   test('goes into the files, with one figure in headline, table and predictions', async () => {
     const { screen, written, recommendation, on } = await adviceFor({ figures: BUSY, replayMs: 0.01 })
-    expect(written).toEqual({ snapCount: 500_000 })
+    expect(written).toEqual({ snapCount: 500_000, txnLogSizeLimitInKb: 65_536, preAllocSize: 32_768 })
     expect(screen).toMatch(/^(Remove|Set) [^:]+ zoo.cfg.*: bytes written per day\s39\sinstead\sof\s116 GiB/)
     expect(screen).toMatch(/^bytes written per day +116 GiB +39 GiB/m)
     expect(screen).toMatch(/^restart time .* cost/m)
@@ -225,7 +226,10 @@ describe('snapCount', () => {
     const world = { figures: BUSY, replayMs: 0.05 }
     // The election takes 0.4 s longer, which clients notice.
     expect((await adviceFor(world)).written).toEqual({})
-    expect((await adviceFor({ ...world, accepted: ['recommended'] })).written).toEqual({ snapCount: 300_000 })
+    expect((await adviceFor({ ...world, accepted: ['recommended'] })).written).toEqual({
+      snapCount: 300_000,
+      txnLogSizeLimitInKb: 131_072,
+    })
   })
 
   test('shows a longer replay as a cost, also if it is a small part of the restart', async () => {

@@ -4,10 +4,10 @@ import { mustBeOffer } from '../../../src/config/deployment/offer.ts'
 import { stated, UNKNOWN_PRODUCTION, type Facts, type Production } from '../../../src/config/production/production.ts'
 import { diskDemand, liveHeapPerServer, transactionBytesIn } from '../../../src/advice/sizing/demand.ts'
 import { withValues, type Provision } from '../../../src/advice/sizing/provision.ts'
-import { periodsOf } from '../../../src/tools/sizing/advice.ts'
-import { provisionOf } from '../../../src/tools/sizing/provision-of.ts'
 import { sizingOf, type Sizing } from '../../../src/tools/sizing/sizing.ts'
 import { runs, testSeed } from '../../support/test-seed.ts'
+import { provisionOf } from '../../../src/advice/sizing/provision-of.ts'
+import { periodsOf } from '../../../src/tools/sizing/size-why.ts'
 
 const OPTIONS = { seed: testSeed(), numRuns: runs(60) }
 
@@ -52,7 +52,7 @@ const provisions = fc
 function withAllOffers(production: Production, provision: Provision): Sizing {
   const names: string[] = []
   for (;;) {
-    const answer = sizingOf(production, provision, names)
+    const answer = sizingOf(production, provision, { accepted: names })
     const open = answer.offers.find(({ isAccepted }) => !isAccepted)
     if (open === undefined) return answer
     names.push(open.name)
@@ -217,8 +217,9 @@ test.each([
   [10_000, 300, true],
   [10_000, 1, false],
   [100_000, 300, false],
-])('snapCount=%d at %d writes a second is named as the cause of the writing: %s', (snapCount, rate, isNamed) => {
+])('snapCount=%d at %d writes a second returns to its default: %s', (snapCount, rate, isNamed) => {
   const production = { ...UNKNOWN_PRODUCTION, znodes: stated(1e6, ''), writesPerSecond: stated(rate, '') }
-  const { notes } = sizingOf(production, withValues(provisionOf(null, production), { snapCount }))
-  expect(notes[0]?.includes('snapCount')).toBe(isNamed)
+  const provision = { ...withValues(provisionOf(null, production), { snapCount }), hasFiles: true }
+  const { cures = [] } = sizingOf(production, { ...provision, ownKeys: ['snapCount'] })
+  expect(cures.some(({ name }) => name === 'default-snapshots')).toBe(isNamed)
 })

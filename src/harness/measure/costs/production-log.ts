@@ -6,11 +6,11 @@
  */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
-import { fullLogTransactions, meanLogTransactions } from '../../../advice/sizing/disk-use.ts'
 import type { Ensemble, ProbeKind, ServerControl } from '../../ensemble/ensemble.ts'
 import { numberOf } from '../../ensemble/server-figures.ts'
 import type { LogParts } from './cost-metrics.ts'
 import { plannedStorage } from '../../../plan/model/planned-storage.ts'
+import { fullLogTransactions, meanLogTransactions } from '../../../advice/sizing/snapshot-model.ts'
 
 export type ElectionLog = Omit<LogParts, 'withoutLogMs'>
 

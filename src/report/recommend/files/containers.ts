@@ -12,7 +12,6 @@ import { settingOrigin } from '../../../plan/model/origin.ts'
 import { dataLossIn } from '../../../advice/releases/release-notice.ts'
 import { listedChanges } from '../../../tools/recommend/decision/proposal.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
-import { neededMemoryMiB } from '../../../tools/sizing/memory-advice.ts'
 import type { ContainerFile, ContainerInput } from './container-settings.ts'
 import { dockerCompose } from './docker-compose.ts'
 import { collectorOptions, heapOptions, jvmProperties, recommendedHeap } from './java-env.ts'
@@ -21,6 +20,7 @@ import { LOCAL_ADMIN } from './new-zoo-cfg.ts'
 import type { RecommendedDeployment } from './recommended-deployment.ts'
 import { stackable } from './stackable.ts'
 import { statefulSet } from './stateful-set.ts'
+import { neededMemoryMiB } from '../../../advice/sizing/limits.ts'
 
 export function containerFiles(input: ContainerInput): readonly ContainerFile[] {
   // The notes of the operator's resource refer to the trials.

@@ -7,9 +7,7 @@ import { voterCount } from '../../../advice/sizing/provision.ts'
 import type { ServerPlan } from '../../../tools/recommend/facts/new-servers.ts'
 import { listedChanges } from '../../../tools/recommend/decision/proposal.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
-import { neededMemoryMiB } from '../../../tools/sizing/memory-advice.ts'
 import { memoryShortage, type MemoryShortage } from '../../../tools/sizing/memory-shortage.ts'
-import { NEW_SETTINGS } from '../../../tools/sizing/provision-of.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import {
   calculatedHeap,
@@ -24,6 +22,8 @@ import { commentedSettings, jvmEvidence } from './zoo-cfg-file.ts'
 import type { CommentedSetting } from './zoo-cfg-text.ts'
 import { BY_DEFAULT } from '../../../plan/model/origin.ts'
 import { plannedSetting } from '../../../plan/model/planned-setting.ts'
+import { neededMemoryMiB } from '../../../advice/sizing/limits.ts'
+import { NEW_SETTINGS } from '../../../advice/sizing/provision-of.ts'
 
 export interface NewEnsemble extends Omit<ServerPlan, 'settings'> {
   readonly zookeeperVersion: string
@@ -76,9 +76,16 @@ export function measuredEnsemble(recommendation: MeasuredRecommendation): NewEns
 
 export function calculatedEnsemble(sizing: Sizing, zookeeperVersion: string, plan = WITHOUT_PROFILE): NewEnsemble {
   const { recommended, sizes } = sizing
-  const changes = sizing.changes
-    .filter(({ key }) => findKnob(key) !== null)
-    .map(({ key, to }) => ({ key, value: to, comment: sizes.flatMap((size) => (size.key === key ? size.why : [])) }))
+  const changes = [
+    ...(sizing.cures ?? []).flatMap(({ changes: own, reason }) =>
+      own.map(({ key, to }, index) => ({ key, value: to, comment: index === 0 ? [reason] : [] })),
+    ),
+    ...sizing.changes.map(({ key, to }) => ({
+      key,
+      value: to,
+      comment: sizes.flatMap((size) => (size.key === key ? size.why : [])),
+    })),
+  ].filter(({ key }) => findKnob(key) !== null)
   const advice = calculatedHeap(sizing) ?? DEFAULT_HEAP
   const heapMiB = recommended.values['jvm.heapMiB'] ?? advice.heapMiB
   return {

@@ -24,14 +24,17 @@ import { joined, marked } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { pairsChart } from '../recommend-charts.ts'
 import { editItem, lineOf } from '../screen/edit-item.ts'
-import { headlineGain, shownOutlook } from '../screen/headline.ts'
-import { advisedChanges } from '../screen/positions.ts'
+import { headlineGain } from '../screen/headline.ts'
 import { cellText } from '../screen/race-table.ts'
 import { savingText } from '../screen/remedies.ts'
 import { serversOf } from '../source-labels.ts'
+import { advisedOutlook, advisedChanges } from '../screen/advised-changes.ts'
+import { waitingList, waitingProposals } from '../screen/waiting-changes.ts'
 
 export function changeSections(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
-  const all = advisedChanges(recommendation).filter(({ proposal }) => proposal.source !== 'target')
+  const all = advisedChanges(recommendation).filter(
+    ({ proposal }) => proposal.source !== 'target' && proposal.decision === 'applied',
+  )
   const measured = all.flatMap(({ proposal, lines }) => measuredChange(proposal, lines, recommendation, changed) ?? [])
   const others = all.filter(
     ({ proposal }) => gainRowOf(proposal, recommendation) === undefined && !isRemedy(proposal, recommendation),
@@ -45,6 +48,16 @@ export function changeSections(recommendation: Recommendation, changed: Recommen
     measured,
     measured.length === 0 ? items : titled('Further changes', items),
   )
+}
+
+/** The recommended changes and the cures that wait for `--accept`. */
+export function waitingSections(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
+  return [
+    waitingProposals(recommendation).map((proposal) =>
+      measuredChange(proposal, proposal.fixes, recommendation, changed),
+    ),
+    waitingList(recommendation, changed, Infinity, measuredNames(recommendation)),
+  ]
 }
 
 /** The changes and offers that have a section with their pairs. */
@@ -71,23 +84,25 @@ export function offerSections(
   return section(
     'Optional changes',
     lead,
-    openOffers(recommendation).map((proposal) => {
-      const answer: readonly Fact[] = [
-        ['Question', proposal.price?.question ?? ''],
-        ...(acceptCommand === null ? [] : [['If yes', marked('command', acceptCommand(proposal.name))] as const]),
-      ]
-      return (
-        measuredChange(proposal, proposal.fixes, recommendation, null, answer) ??
-        titled(
-          proposal.name,
-          facts([
-            ['Change', joined(proposal.fixes.map(lineOf))],
-            ['Why', isRemedy(proposal, recommendation) ? null : reasonWithEffect(proposal)],
-            ...answer,
-          ]),
+    openOffers(recommendation)
+      .filter((proposal) => !waitingProposals(recommendation).includes(proposal))
+      .map((proposal) => {
+        const answer: readonly Fact[] = [
+          ['Question', proposal.price?.question ?? ''],
+          ...(acceptCommand === null ? [] : [['If yes', marked('command', acceptCommand(proposal.name))] as const]),
+        ]
+        return (
+          measuredChange(proposal, proposal.fixes, recommendation, null, answer) ??
+          titled(
+            proposal.name,
+            facts([
+              ['Change', joined(proposal.fixes.map(lineOf))],
+              ['Why', isRemedy(proposal, recommendation) ? null : reasonWithEffect(proposal)],
+              ...answer,
+            ]),
+          )
         )
-      )
-    }),
+      }),
   )
 }
 
@@ -143,7 +158,7 @@ function isInTable({ name, request, promisedMs }: Remedy, recommendation: Recomm
     request !== 'request' &&
     advised.length === 1 &&
     advised[0]?.proposal.name === name &&
-    shownOutlook(recommendation).figures.some(
+    advisedOutlook(recommendation).figures.some(
       ({ metric, effect }) => metric === IN_SERVER[request] && effect === 'better',
     )
   )

@@ -3,7 +3,6 @@ import { doubtTexts } from '../../../config/catalogue/knowledge.ts'
 import type { LintFinding } from '../../../advice/lint/lint-rule.ts'
 import { isBlocked, type WrittenPlan } from '../../../advice/rollout/written-plan.ts'
 import { hideSecrets } from '../../../config/zoocfg/secrets.ts'
-import { awaitingConsent } from '../../../tools/recommend/decision/proposal.ts'
 import {
   hasConfiguration,
   isForNewServers,
@@ -39,7 +38,7 @@ import { clientLevers } from '../screen/client-levers.ts'
 import { demandText, notesOf } from '../screen/conditions.ts'
 import { leftFindings, sharedLogText } from '../screen/dangers.ts'
 import { fileSpeedText } from '../screen/file-speed.ts'
-import { headlineGain, shownOutlook } from '../screen/headline.ts'
+import { headlineGain } from '../screen/headline.ts'
 import { setupBlocks } from '../screen/new-servers-screen.ts'
 import { outlookTable } from '../screen/outlook-table.ts'
 import { priceChart, pricedChoices } from '../screen/priced-choices.ts'
@@ -50,9 +49,12 @@ import { targetSections } from '../screen/targets.ts'
 import { securityPrices, securitySection } from '../security-section.ts'
 import { hasDemand, sizingSection } from '../sizing/sizing-section.ts'
 import { troubleSection } from '../trouble-section.ts'
-import { areAllGainsOffers, changeSections, measuredNames, offerSections } from './changes.ts'
+import { areAllGainsOffers, changeSections, measuredNames, offerSections, waitingSections } from './changes.ts'
 import { conditionsSection, relevanceText } from './measurement.ts'
 import { methodSection, otherCandidates, PRAVEGA } from './method.ts'
+import { WAITING_TITLE, waitingEffects, waitingProposals } from '../screen/waiting-changes.ts'
+import { awaitedShortages } from '../sizing/sizing-answer.ts'
+import { shownOutlook } from '../screen/advised-changes.ts'
 
 /** A saved result has no files, so its parts are null or empty. */
 export interface PageParts {
@@ -78,7 +80,10 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
   const isNew = measured !== null && isForNewServers(measured) && hasConfiguration(measured)
   const relevance = measured && paragraph(relevanceText(measured))
   const isAboutOffers = areAllGainsOffers(recommendation)
+  const waiting = section(WAITING_TITLE, waitingSections(recommendation, changed), waitingEffects(recommendation))
+  const isShort = awaitedShortages(recommendation.sizing).length > 0
   return [
+    isShort ? waiting : null,
     group(
       remedyList(recommendation, true, changed, measuredNames(recommendation)),
       hasCopy(recommendation) ? null : latencyLines(latency, true),
@@ -97,6 +102,7 @@ export function firstPage(recommendation: Recommendation, parts: PageParts): Doc
       measured && paragraph(rehearsalText(measured)),
       rolloutSummary(recommendation, parts),
     ),
+    isShort ? null : waiting,
     offerSections(recommendation, accept, isAboutOffers ? relevance : null),
     section('Next steps', steps, paragraph(sharedLogText(recommendation))),
   ]
@@ -149,7 +155,7 @@ function rolloutSummary(recommendation: Recommendation, { rollout, changed, dest
     rehearsal === null ? null : [paragraph('Rehearse the changes on this machine:'), commands(rehearsal)],
     list(rollout.first),
     paragraph([rolloutLine(rollout), ...(stages.length === 0 ? [] : [usual]), ...limits].join(' ')),
-    awaitingConsent(recommendation).length > 0
+    waitingProposals(recommendation).length > 0
       ? paragraph(
           'A change that needs --accept is not yet in the files or the checklist. zktune adds it once you accept it.',
         )

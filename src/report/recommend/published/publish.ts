@@ -17,9 +17,9 @@ import {
 import { isLineOfZooCfg, plainChange } from '../../../tools/recommend/facts/proposed-fix.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { calculatedHeap } from '../files/java-env.ts'
-import { shownOutlook } from '../screen/headline.ts'
 import type { DerivedSetting, PublishedHead, PublishedRecommendation, RecommendDocument } from './published-result.ts'
 import { releasedFields } from './released-fields.ts'
+import { shownOutlook } from '../screen/advised-changes.ts'
 
 export function publishedRecommendation(recommendation: Recommendation): PublishedRecommendation {
   if (isMeasured(recommendation)) return publishedTrials(recommendation)
@@ -53,8 +53,9 @@ export function publishedRecommendation(recommendation: Recommendation): Publish
 
 function headOf(
   recommendation: Recommendation,
-): Required<Omit<PublishedHead, 'folder' | 'sharedLog'>> & Pick<PublishedHead, 'sharedLog'> {
-  const { startedAt, line, releases, trouble, proposals, sharedLog } = recommendation
+): Required<Omit<PublishedHead, 'folder' | 'sharedLog' | 'outlookWithAccept'>> &
+  Pick<PublishedHead, 'sharedLog' | 'outlookWithAccept'> {
+  const { startedAt, line, releases, trouble, proposals, sharedLog, outlookWithAccept } = recommendation
   return {
     schemaVersion: 1,
     command: 'recommend',
@@ -72,7 +73,8 @@ function headOf(
       const changes = fixes.map(({ key, from, to }) => ({ key, from, to }))
       return { name, position, reason, decision, changes, ...(failure !== null && { failure }) }
     }),
-    outlook: shownOutlook(recommendation),
+    outlook: recommendation.outlook ?? shownOutlook(recommendation),
+    ...(outlookWithAccept && { outlookWithAccept }),
     predictions: recommendation.predictions ?? [],
     differences: listedChanges(recommendation).map(plainChange),
     offers: offersIn(recommendation),

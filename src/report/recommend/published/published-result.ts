@@ -52,8 +52,10 @@ export interface PublishedHead {
   readonly offers?: readonly Offer[]
   /** The advice on each proposal. Absent in earlier releases. */
   readonly positions?: readonly PublishedPosition[]
-  /** The table of today and recommended, with the changes that wait for consent. Absent in earlier releases. */
+  /** Today beside the written files. Up to release 0.10.0, it includes the changes that wait for consent, or is absent. */
   readonly outlook?: Outlook
+  /** The same after `--accept recommended`. Absent if no recommended change waits for it, and in earlier releases. */
+  readonly outlookWithAccept?: Outlook
   /** The values that are predicted for the written files. Absent in earlier releases. */
   readonly predictions?: readonly Prediction[]
   /** One for each security profile beside the user's files. Absent in earlier releases. */

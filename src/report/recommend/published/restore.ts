@@ -129,6 +129,7 @@ function factsOf({
   lint = [],
   targets = [],
   outlook,
+  outlookWithAccept,
   predictions,
   sharedLog,
 }: PublishedHead): Pick<
@@ -143,6 +144,7 @@ function factsOf({
   | 'targets'
   | 'running'
   | 'outlook'
+  | 'outlookWithAccept'
   | 'predictions'
   | 'sharedLog'
 > {
@@ -164,6 +166,7 @@ function factsOf({
         figures: outlook.figures.map((figure) => withSources(figure, latency)),
       },
     }),
+    ...(outlookWithAccept && { outlookWithAccept }),
     ...(predictions && { predictions: predictions.map((figure) => withSources(figure, latency)) }),
   }
 }

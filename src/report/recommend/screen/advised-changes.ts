@@ -4,6 +4,7 @@ import type { Outlook } from '../../../tools/recommend/decision/outlook/predicti
 import { awaitingConsent, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
 import { isForNewServers, type Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
+import { outlookOf } from '../../../tools/recommend/decision/outlook/outlook.ts'
 
 export interface AdvisedChange {
   readonly proposal: DecidedProposal
@@ -18,8 +19,22 @@ export function byWorstFinding(one: DecidedProposal, other: DecidedProposal): nu
   return compareHarms(worstHarmOf(one), worstHarmOf(other))
 }
 
+/** Today beside the written files. */
+export function shownOutlook(recommendation: Recommendation): Outlook {
+  const { outlook, outlookWithAccept, predictions = [] } = recommendation
+  // The outlook of an earlier release includes the changes that wait for consent.
+  const isOfWritten = outlookWithAccept !== undefined || awaitingConsent(recommendation).length === 0
+  if (outlook === undefined) return outlookOf(recommendation, null)
+  return isOfWritten ? outlook : { ...outlookOf(recommendation, null), figures: predictions }
+}
+
+/** Today beside the files after `--accept recommended`. */
+export function advisedOutlook(recommendation: Recommendation): Outlook {
+  return recommendation.outlookWithAccept ?? recommendation.outlook ?? outlookOf(recommendation, null)
+}
+
 /** The proposals that are in the files or only wait for `--accept`, each with its lines. The gravest first. */
-export function advisedIn(recommendation: Recommendation, { changes }: Outlook): readonly AdvisedChange[] {
+export function advisedChanges(recommendation: Recommendation): readonly AdvisedChange[] {
   const isNew = isForNewServers(recommendation)
   return [
     ...recommendation.proposals.filter(({ decision }) => decision === 'applied'),
@@ -27,10 +42,9 @@ export function advisedIn(recommendation: Recommendation, { changes }: Outlook):
   ]
     .sort(byWorstFinding)
     .flatMap((proposal) => {
-      // Accepting one change can make another one needless, as a purge does with a larger volume.
-      const fixes = changes.filter(({ key, to }) =>
-        proposal.fixes.some((fix) => fix.key === key && (fix.to === to || fix.source === 'calculation')),
-      )
+      const { changes } =
+        proposal.decision === 'applied' ? shownOutlook(recommendation) : advisedOutlook(recommendation)
+      const fixes = changes.filter(({ key, to }) => proposal.fixes.some((fix) => fix.key === key && fix.to === to))
       return fixes.length === 0
         ? []
         : [{ proposal, lines: isNew ? fixes.map((fix) => ({ ...fix, from: null })) : fixes }]

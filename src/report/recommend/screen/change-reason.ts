@@ -1,16 +1,17 @@
 /** The reason for one change, as a short clause for the headline. */
 import { harmOf, type Harm } from '../../../advice/lint/harm.ts'
 import { RULE_TEXTS, type RuleId } from '../../../advice/lint/rule-texts.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../advice/sizing/provision.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, PURGE_KEY } from '../../../advice/sizing/provision.ts'
 import { ownRowOf, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
-import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
 import type { AdvisedChange } from './advised-changes.ts'
-
-export const PURGE_KEY = 'autopurge.purgeInterval'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
+import { fillerText } from '../sizing/sizing-answer.ts'
+import { sizeOf, startsPurge } from './main-change.ts'
 
 const FULL_DISK = 'old snapshots will fill the disk'
+const CATCH_UP = 'a follower that returns can stall the leader or fill its heap'
 const NO_EFFECT = 'the current line does not work as written'
 
 /** Any other rule gets the clause of its harm. */
@@ -30,6 +31,7 @@ const BY_RULE: Readonly<Partial<Record<RuleId, string>>> = {
   'max-session-below-failover-time': 'with the current value, sessions can expire during an election',
   'flush-delay-long': 'each write waits for this delay',
   'snapshot-at-every-write': 'with the current value, the server writes a snapshot after every write',
+  'log-files-unbounded': CATCH_UP,
   'read-batch-stale-reads': 'reads can miss acknowledged writes',
   'nio-workers-too-few': 'one slow command can block all connections',
   'max-client-cnxns-unlimited': 'without a limit, one client can use up all file descriptors',
@@ -42,6 +44,17 @@ const BY_HARM: Readonly<Record<Exclude<Harm, 'other'>, string>> = {
   'cannot-start': 'the server needs this change to run',
   'loses-data': 'the current setting puts your data at risk',
   'loses-quorum': 'the current setting puts the quorum at risk',
+}
+
+const BY_CURE: Readonly<Record<string, string>> = {
+  'smaller-log-files': CATCH_UP,
+  'shorter-log': CATCH_UP,
+  'default-snapshots': 'the current value writes many more snapshots to the disk',
+  'fewer-snapshots': 'the servers then write their tree less often',
+  'smaller-logs': 'the kept logs take much of the disk',
+  'fewer-kept-snapshots': 'the kept snapshots take much of the disk',
+  'shorter-commit-log': 'the latest writes take much of the heap',
+  'compact-watches': 'watches take much of the heap',
 }
 
 const TOO_SMALL: Readonly<Partial<Record<CalculatedSize['key'], string>>> = {
@@ -57,13 +70,17 @@ const TOO_SMALL: Readonly<Partial<Record<CalculatedSize['key'], string>>> = {
   size: 'the ensemble has too few voters to survive the required failures',
 }
 
-/** @param size the calculated size that the change sets; undefined: it sets none */
-export function changeReason({ proposal, lines }: AdvisedChange, size: CalculatedSize | undefined): string {
-  const { source, remedy } = proposal
+export function changeReason(change: AdvisedChange, sizing: Sizing | null): string {
+  const { proposal, lines } = change
+  const { name, source, remedy } = proposal
+  const size = sizeOf(change, sizing)
+  const shortage = sizing?.shortages?.find(({ key }) => key === size?.key)
   const ofLint = lintReason(proposal)
   const row = ownRowOf(proposal)
   if (source === 'pin') return 'you asked for it with --pin'
   if (lines.some(startsPurge)) return FULL_DISK
+  if (shortage !== undefined) return `${fillerText(shortage.filler)} fill the current one`
+  if (name in BY_CURE) return BY_CURE[name] ?? ''
   if (size?.verdict === 'too-small') return TOO_SMALL[size.key] ?? 'the current size is too small for your load'
   if (ofLint !== null && (source === 'lint' || source === 'fix')) return ofLint
   if (row !== null && gainIn(row) !== null) return 'the trials confirm a gain on the test servers'
@@ -71,14 +88,10 @@ export function changeReason({ proposal, lines }: AdvisedChange, size: Calculate
   if (ofLint !== null) return ofLint
   if (size?.verdict === 'larger-than-needed') return 'the current size is larger than your data and load need'
   if (source === 'calculation') return 'the calculated sizes require it'
-  if (source === 'doctor') return 'the current value causes a problem on your servers'
+  if (source === 'doctor') return 'zktune doctor suggests it for a problem in your inputs'
   if (source === 'lint') return 'the current value can slow down requests'
   if (source === 'rule') return 'the trials show that the current limit is too low'
   return proposal.basis === 'calculated' ? 'a calculation predicts a gain' : 'it did better in the trials'
-}
-
-export function startsPurge({ key, from, to }: ListedChange): boolean {
-  return key === PURGE_KEY && Number(to) > 0 && Number(from) <= 0
 }
 
 /** Null if the change ends no finding of lint. An automatic fix is named after its rule. */

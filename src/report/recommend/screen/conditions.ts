@@ -1,7 +1,7 @@
 /** Sentences on the conditions of an answer, for the screen and the report. */
 import { disturbanceWarnings } from '../../../base/kernel/disturbance.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
-import { counted, dateText, insteadOf, percent, rounded, sizeText } from '../../../base/text/numbers.ts'
+import { counted, dateText, percent, rounded, sizeText } from '../../../base/text/numbers.ts'
 import { costsOfChange } from '../../../config/catalogue/change-costs.ts'
 import { CORES_KEY } from '../../../config/deployment/limit-edits.ts'
 import type { Facts } from '../../../config/production/production.ts'
@@ -10,7 +10,7 @@ import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import type { CopyCheck } from '../../../plan/workload/load/copy-check.ts'
 import type { PlanGap } from '../../../plan/model/plan.ts'
 import { commonProfilesText } from '../../../plan/profiles/profile-names.ts'
-import { dailyWriteRate, liveHeapPerServer } from '../../../advice/sizing/demand.ts'
+import { dailyWriteRate } from '../../../advice/sizing/demand.ts'
 import { findingWarnings } from '../../../harness/measure/machine/machine-finding.ts'
 import { MUCH_GC_SHARE } from '../../../tools/recommend/candidates/entrants.ts'
 import { isOverloaded } from '../../../tools/recommend/trials/survey.ts'
@@ -23,9 +23,8 @@ import {
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { messageSentence } from '../../../tools/recommend/facts/recommend-facts.ts'
 import { writesRetiredLine } from '../../../tools/recommend/facts/retired-lines.ts'
-import { snapshotPaceOf } from '../../../tools/sizing/fewer-snapshots.ts'
 import { sizeValue } from '../../../tools/sizing/size-text.ts'
-import { UNSEEN_SETTINGS, type Sizing } from '../../../tools/sizing/sizing.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
 import { emptyEnsembleText, sharedMachineText, unknownSpikesText } from '../../bench/cycle-text.ts'
 import { paragraph, warnings, type Document } from '../../document/document.ts'
@@ -33,20 +32,32 @@ import { capitalised } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { roomDateText } from '../sizing/sizing-section.ts'
 import { dangersOf } from './dangers.ts'
-import { headlineOf, shownOutlook } from './headline.ts'
 import { memberComparisons } from './member-comparison.ts'
+import { UNSEEN_SETTINGS, unknownsOf } from '../../../tools/sizing/size-notes.ts'
+import { usualFileLimitKib } from '../../../advice/sizing/log-files.ts'
+import { predict } from '../../../advice/sizing/prediction.ts'
+import { FILE_LIMIT_KEY, HEAP_KEY } from '../../../advice/sizing/provision.ts'
+import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
+import type { ValueChange } from '../../../config/deployment/fix.ts'
+import { LARGE_SNAPSHOT_BYTES } from '../../../plan/model/planned-cycle.ts'
+import { SMALLER_LOG_FILES } from '../../../tools/sizing/cures.ts'
+import { largestHeapPart } from '../../../tools/sizing/shortages.ts'
+import { fillerText } from '../sizing/sizing-answer.ts'
+import { shownOutlook } from './advised-changes.ts'
+import { headlineSentences } from './headline.ts'
 
 export function titleOf(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
   const measured = isMeasured(recommendation) ? recommendation : null
-  const answer = headlineOf(recommendation, changed)
-  return {
+  const [answer, ...further] = headlineSentences(recommendation, changed)
+  const title: Document = {
     kind: 'title',
     leadsWithAnswer: true,
     subject: subjectOf(recommendation),
-    ...(answer === '' ? {} : { answer }),
+    ...(answer !== undefined && { answer }),
     about: [dateText(recommendation.startedAt)],
     ...(measured && { engine: engineName(measured) }),
   }
+  return [title, paragraph(further.map((sentence) => `${sentence}.`).join(' '))]
 }
 
 export function warningsOf(recommendation: Recommendation, hasFixes: boolean): Document {
@@ -60,9 +71,23 @@ export function warningsOf(recommendation: Recommendation, hasFixes: boolean): D
   return warnings([
     ...dangersOf(recommendation, hasFixes),
     ...retired,
+    ...unboundedLogWarnings(recommendation),
     ...disturbanceWarnings(measured?.disturbances, 'round'),
     ...findingWarnings(measured?.machineFindings),
   ])
+}
+
+/** A saved result of an earlier release can raise snapCount without a limit on log files. */
+function unboundedLogWarnings(recommendation: Recommendation): readonly string[] {
+  const { sizing } = recommendation
+  const changes = listedChanges(recommendation)
+  const isRaised = ({ key, from, to }: ValueChange): boolean =>
+    key === 'snapCount' && Number(to ?? defaultNumber(key)) > Number(from ?? defaultNumber(key))
+  if (sizing?.cures !== undefined || !changes.some(isRaised) || changes.some(({ key }) => key === FILE_LIMIT_KEY))
+    return []
+  return [
+    `This result has a longer log without a limit on its files. ${SMALLER_LOG_FILES.why} Run zktune recommend again with the new file, or add ${FILE_LIMIT_KEY}=${usualFileLimitKib()}.`,
+  ]
 }
 
 function subjectOf(recommendation: Recommendation): string {
@@ -112,36 +137,36 @@ export function notesOf(recommendation: Recommendation): readonly string[] {
   return ofSizes.filter((note) => note !== '' && !omitted.includes(note))
 }
 
-/** Empty without `--tree`. */
-export function treeFitText(sizing: Sizing | null): string {
-  const heap = sizing?.sizes.find(({ key }) => key === 'jvm.heapMiB')
-  if (sizing?.production.znodes?.basis !== 'stated' || heap === undefined || heap.calculated === null) return ''
-  const liveBytes = liveHeapPerServer(sizing.production, sizing.recommended)
-  if (liveBytes === null) return ''
-  const live = `its live heap is about ${sizeText(liveBytes)}${sizing.production.watches === undefined ? ', without watches' : ''}`
-  if (heap.today === null) return `The tree fits a heap of ${sizeValue(heap.key, heap.calculated)}: ${live}.`
-  const own = `your heap of ${sizeValue(heap.key, heap.today)}`
-  if (heap.verdict === 'too-small') return `The tree is too large for ${own}: ${live}.`
-  return `The tree fits ${own}${heap.verdict === 'unknown' && heap.today < heap.calculated ? ' with little headroom' : ''}: ${live}.`
+/** The notes that no screen leaves out. */
+export function unknownNotes(recommendation: Recommendation): readonly string[] {
+  const { sizing } = recommendation
+  const unknowns = sizing === null ? [] : unknownsOf(sizing.production, sizing.recommended)
+  return notesOf(recommendation).filter((note) => unknowns.includes(note))
 }
 
-/** Empty for a small tree, without a write rate, and where trials have judged the snapshots. */
+/** The live heap with the written files, and its largest part. Empty without `--tree`, unless the heap is too small. */
+export function heapUseText(sizing: Sizing | null): string {
+  const size = sizing?.sizes.find(({ key }) => key === HEAP_KEY)
+  const isAsked = sizing?.production.znodes?.basis === 'stated' || size?.verdict === 'too-small'
+  const heap = sizing && predict(sizing.production, sizing.recommended).heap
+  if (!isAsked || heap === null || size === undefined || size.calculated === null) return ''
+  const part = largestHeapPart(heap.parts)
+  const mostly = heap.parts[part] > heap.liveBytes / 2 ? `, mostly for ${fillerText(part)}` : ''
+  const live = `The live heap is about ${sizeText(heap.liveBytes)}${mostly}`
+  const isTight = size.today !== null && size.verdict !== 'too-small' && size.today < size.calculated
+  return `${live}${isTight ? `, so your heap of ${sizeValue(HEAP_KEY, size.today)} has little headroom` : ''}.`
+}
+
+/** With the written files. Empty for a small tree, without a write rate, and where trials have judged the snapshots. */
 export function snapshotPaceText(recommendation: Recommendation): string {
   const { sizing } = recommendation
-  const pace =
-    sizing === null || (isMeasured(recommendation) && recommendation.race.trialCount > 0)
-      ? null
-      : snapshotPaceOf(sizing)
-  if (pace === null) return ''
-  const { snapshotBytes, intervalMs, isTooFrequent, today, chosen } = pace
-  const isChanged = listedChanges(recommendation).some(({ key }) => key === 'snapCount' || key === 'snapSizeLimitInKb')
-  const often = `${isChanged ? 'After these changes, each' : 'Each'} server writes a snapshot of about ${sizeText(snapshotBytes)} every ${durationText(intervalMs, 2)}`
-  const skips = isTooFrequent
-    ? ' A server may not manage that pace. It then skips snapshots, and writes less than calculated.'
-    : ''
-  if (chosen === null) return `${often}.${skips}`
-  const written = insteadOf(sizeText(chosen.writtenBytesPerDay), sizeText(today.writtenBytesPerDay))
-  return `${often}, which can delay requests.${skips} With snapCount=${chosen.snapCount}, that would happen every ${durationText(chosen.intervalFactor * intervalMs, 2)}, and it would write ${written} a day. A restart would take about ${durationText(chosen.restartMs, 1)} longer, at an assumed speed. Trials with --engine apache measure both effects.`
+  if (sizing === null || (isMeasured(recommendation) && recommendation.race.trialCount > 0)) return ''
+  const { disk, snapshots } = predict(sizing.production, sizing.recommended)
+  if (snapshots === null || disk.snapshotBytes < LARGE_SNAPSHOT_BYTES) return ''
+  const often = `Each server writes a snapshot of about ${sizeText(disk.snapshotBytes)} every ${durationText(snapshots.intervalMs, 2)}.`
+  return snapshots.intervalMs < snapshots.writeMs
+    ? `${often} A server may not manage that pace. It then skips snapshots, and writes less than calculated.`
+    : often
 }
 
 /** Empty if a heap or a collector has raced, and without JVMs. */

@@ -12,6 +12,7 @@ import { changeText, sizeName } from '../../../tools/sizing/size-text.ts'
 import { capitalised, code, joined, type Text } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { positionText } from './position-text.ts'
+import { isCure } from '../../../tools/sizing/cures.ts'
 
 interface ItemOptions {
   /** `lines` and `name` are for a list whose title has the position. `whole` has the name, the position and the lines. */
@@ -60,7 +61,8 @@ function labelText(
   const edits = joined(lines.map(lineOf))
   const row = ownRowOf(proposal)
   // The table has only a few words for a known change.
-  const namesLines = row?.outcome === 'gain' && row.candidate.source === 'known' && detail === 'reason'
+  const isKnownGain = row?.outcome === 'gain' && row.candidate.source === 'known'
+  const namesLines = isKnownGain ? detail === 'reason' : isCure(name) && detail !== 'label'
   if (label === 'name') return [code(name), namesLines ? [' (', edits, ')'] : '']
   if (label === 'lines') return [edits, markOf(proposal, isByHand)]
   if (decision === 'applied' && position !== 'recommended' && !isByHand) return [`${name} (at your request): `, edits]
@@ -69,8 +71,8 @@ function labelText(
   return [`${name} (${positionText(position)}`, mark, '): ', edits]
 }
 
-function markOf({ decision, position }: DecidedProposal, isByHand: boolean): string {
-  if (decision === 'offered') return ', needs --accept'
+function markOf({ name, decision, position }: DecidedProposal, isByHand: boolean): string {
+  if (decision === 'offered') return position === 'recommended' ? ', needs --accept' : `, needs --accept ${name}`
   if (isByHand) return ', by hand'
   return position === 'recommended' ? '' : ', at your request'
 }

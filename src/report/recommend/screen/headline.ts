@@ -7,7 +7,6 @@ import { USED_CAPACITY } from '../../../harness/measure/result/metric.ts'
 import { isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
 import { isOverloaded } from '../../../tools/recommend/trials/survey.ts'
 import { endingOf } from '../../../tools/recommend/decision/ending.ts'
-import { outlookOf } from '../../../tools/recommend/decision/outlook/outlook.ts'
 import {
   bothOf,
   predictionOf,
@@ -30,63 +29,97 @@ import { valueText } from '../../../tools/recommend/trials/metric-effect.ts'
 import { BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
 import { MEDIANS, SPIKES } from '../../../tools/recommend/trials/tests.ts'
 import { figuresText } from '../../../tools/recommend/trials/worth.ts'
-import { memoryShortage, shortageText } from '../../../tools/sizing/memory-shortage.ts'
-import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import { slowAnswer } from '../../config/latency/latency-document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
-import { hasDemand, shortSizesText, sizingHeadline } from '../sizing/sizing-section.ts'
+import { hasDemand } from '../sizing/sizing-section.ts'
 import { sourceSuffix } from '../source-labels.ts'
 import { isCapacity, USED_THROUGHPUT } from '../throughput-text.ts'
-import { advisedIn, worstHarmOf, type AdvisedChange } from './advised-changes.ts'
+import { worstHarmOf, type AdvisedChange, advisedOutlook, advisedChanges, shownOutlook } from './advised-changes.ts'
 import { changeReason } from './change-reason.ts'
 import { dangerHeadlines, dangersOf } from './dangers.ts'
-import { acceptNote, actionText, byImportance, hasMeasuredGain, sizeOf } from './main-change.ts'
+import { acceptNote, actionText, byImportance, hasMeasuredGain } from './main-change.ts'
 import { newServersAnswer } from './new-servers-screen.ts'
 import { bottleneckName } from '../../bench/bottleneck-text.ts'
 import { whyNoRemedy } from '../../../tools/recommend/candidates/bottleneck-remedies.ts'
+import { isDanger } from '../../../advice/lint/harm.ts'
+import { isAcute } from '../../../tools/recommend/facts/recommend-facts.ts'
+import { capitalised } from '../../document/text.ts'
+import {
+  fittingSizesText,
+  lackSentences,
+  shortSizeSentences,
+  awaitedShortages,
+  heapCheckText,
+} from '../sizing/sizing-answer.ts'
 
-/** A saved result of an earlier release has none of its own. */
-export function shownOutlook(recommendation: Recommendation): Outlook {
-  return recommendation.outlook ?? outlookOf(recommendation, null)
-}
+const UNDECIDED = 'Not enough time to confirm or rule out a gain'
 
-/** Without the last full stop. @param changed null without a file of the user */
-export function headlineOf(recommendation: Recommendation, changed: RecommendedDeployment | null = null): string {
+/**
+ * Sentences without their full stops. The first one is the title, and is about the change or the danger that matters most.
+ *
+ * @param changed null without a file of the user
+ */
+export function headlineSentences(
+  recommendation: Recommendation,
+  changed: RecommendedDeployment | null = null,
+): readonly string[] {
   const { sizing, lint = [] } = recommendation
   const dangers = dangerHeadlines(recommendation)
   const slow = slowAnswer(recommendation.latency) ?? ''
   const isShort = sizing?.sizes.some(({ verdict }) => verdict === 'too-small') === true
-  const isOnlyFile =
-    recommendation.startFile !== null &&
-    sizing !== null &&
-    !hasDemand(sizing) &&
-    sizing.sizes.every(({ verdict }) => verdict !== 'larger-than-needed')
-  const hasSizes = isMeasured(recommendation)
-    ? isShort && recommendation.plan.production !== undefined && !isForNewServers(recommendation)
-    : isShort || (dangers.length === 0 && slow === '' && !isOnlyFile)
   const isLatencyOpen = slow !== '' || (recommendation.latency?.verdict?.kind ?? 'not-slow') !== 'not-slow'
   const hasDoubt = isShort || isLatencyOpen || lint.length > 0 || dangersOf(recommendation).length > 0
-  const advice = adviceText(recommendation, hasDoubt, changed)
-  const main = advice === '' || isForNewServers(recommendation) ? undefined : rankedChanges(recommendation)[0]
-  const sizes = sizing !== null && hasSizes ? sizesText(sizing, main) : ''
-  const forTargets = targetText(recommendation)
-  const spikes = spikesText(recommendation)
-  const usual = main === undefined ? [sizes, slow, spikes, advice] : [slow, advice, sizes, spikes]
-  const shortage = memoryShortage(sizing)
-  return [
-    shortage === null ? '' : shortageText(shortage),
-    ...dangers,
-    untriedText(recommendation),
-    ...(forTargets === '' ? usual : [forTargets, advice, sizes, slow]),
-  ]
-    .filter((sentence) => sentence !== '')
-    .join('. ')
+  const advice = adviceSentences(recommendation, hasDoubt, changed)
+  const main = advice.length === 0 || isForNewServers(recommendation) ? undefined : rankedChanges(recommendation)[0]
+  const sizes = sizeSentences(recommendation, dangers.length > 0 || slow !== '' || main !== undefined)
+  // An unknown heap may be large enough, so a measured gain matters more.
+  const isHeapFirst = headlineGain(recommendation)?.basis !== 'measured' && dangers.length === 0
+  const lacks = [...lackSentences(sizing), isHeapFirst ? heapCheckText(sizing) : '']
+  const others = [untriedText(recommendation), slow, spikesText(recommendation)]
+  // A change that ends the worst danger says more than the danger alone.
+  const endsDanger =
+    main?.proposal.findings.some(isDanger) === true || (main !== undefined && worstHarmOf(main.proposal) !== 'other')
+  const [lead = '', ...further] = advice
+  const first =
+    endsDanger && !recommendation.trouble.some(isAcute)
+      ? [lead, ...dangers]
+      : [...dangers, targetText(recommendation), lead]
+  const sentences =
+    main === undefined && targetText(recommendation) === ''
+      ? [...lacks, ...dangers, others[0], ...sizes, ...others.slice(1), ...advice]
+      : [...lacks, ...first, targetText(recommendation), ...further, ...sizes, ...others]
+  return [...new Set([...sentences, heapCheckText(sizing)])].filter(
+    (sentence): sentence is string => sentence !== undefined && sentence !== '',
+  )
 }
 
-/** Leaves out a size that is too small if the reason for the main change says so. */
-function sizesText(sizing: Sizing, main: AdvisedChange | undefined): string {
-  const explained = main && sizeOf(main, sizing)
-  return explained?.verdict === 'too-small' ? shortSizesText(sizing, explained.key) : sizingHeadline(sizing)
+/** The title, and the reason if the trials have decided nothing. It ends a screen, whose first lines may have scrolled away. */
+export function outcomeText(recommendation: Recommendation, changed: RecommendedDeployment | null): string {
+  const [title, ...others] = headlineSentences(recommendation, changed)
+  const open = others.filter((sentence) => sentence === UNDECIDED || sentence === untriedText(recommendation))
+  return title === undefined ? '' : `${[title, ...open].join('. ')}.`
+}
+
+/** The lists have the sizes that change. @param hasOtherAnswer sizes that fit then need no sentence */
+function sizeSentences(recommendation: Recommendation, hasOtherAnswer: boolean): readonly string[] {
+  const { sizing, startFile } = recommendation
+  if (sizing === null) return []
+  if (sizing.recommended.isInHbase === true)
+    return ['Old snapshots pile up on the disk, because standalone HBase has no purge']
+  const isMeasuredForServers =
+    isMeasured(recommendation) && recommendation.plan.production !== undefined && !isForNewServers(recommendation)
+  if (isMeasured(recommendation) && !isMeasuredForServers) return []
+  const listedKeys = rankedChanges(recommendation).flatMap(({ lines }) => lines.map(({ key }) => key))
+  if (sizing.sizes.some(({ verdict }) => verdict === 'too-small')) return shortSizeSentences(sizing, listedKeys)
+  const isOnlyFile =
+    startFile !== null && !hasDemand(sizing) && sizing.sizes.every(({ verdict }) => verdict !== 'larger-than-needed')
+  return isMeasured(recommendation) ||
+    hasOtherAnswer ||
+    isOnlyFile ||
+    lackSentences(sizing).length > 0 ||
+    heapCheckText(sizing) !== ''
+    ? []
+    : [fittingSizesText(sizing)]
 }
 
 /** Empty unless snapshots at least double the p99 of the test servers, and the gain of the advice is another one. */
@@ -99,15 +132,19 @@ function spikesText(recommendation: Recommendation): string {
   return `Snapshots raise the p99 of the test servers from ${latencyText(betweenUs)} to about ${latencyText(value)}`
 }
 
-function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: RecommendedDeployment | null): string {
+function adviceSentences(
+  recommendation: Recommendation,
+  hasDoubt: boolean,
+  changed: RecommendedDeployment | null,
+): readonly string[] {
   const { startFile, running, proposals } = recommendation
   const measured = isMeasured(recommendation) ? recommendation : null
-  if (!hasConfiguration(recommendation)) return 'No configuration met the constraints, so there is no recommendation'
-  if (isWithdrawn(recommendation)) return 'No change is recommended, because the rehearsal failed'
-  if (measured !== null && isForNewServers(measured)) return newServersText(measured)
+  if (!hasConfiguration(recommendation)) return ['No configuration met the constraints, so there is no recommendation']
+  if (isWithdrawn(recommendation)) return ['No change is recommended, because the rehearsal failed']
+  if (measured !== null && isForNewServers(measured)) return newServersSentences(measured)
   const name = (startFile && fileName(startFile)) ?? measured?.plan.profiles.cluster ?? (running && 'your servers')
-  if (name === null) return ''
-  const { changes } = shownOutlook(recommendation)
+  if (name === null) return []
+  const { changes } = advisedOutlook(recommendation)
   const files = [...new Set(changed?.patched.map(({ source }) => fileName(source)))]
   const elsewhere = awaitingConsent(recommendation)
     .flatMap(({ findings }) => findings)
@@ -117,23 +154,27 @@ function adviceText(recommendation: Recommendation, hasDoubt: boolean, changed: 
     name.endsWith('.cfg') &&
     files.every((each) => each === name) &&
     changes.some(({ key }) => isJvmKey(key) || elsewhere.includes(key))
-  const make = changes.length === 0 ? '' : changesText(recommendation, lacksFile ? null : listed(files) || name)
+  const make = changes.length === 0 ? [] : changeSentences(recommendation, lacksFile ? null : listed(files) || name)
   const hasFailed = measured !== null && measured.race.startFailure !== null
   if (changes.length > 0 && (hasFailed || headlineGain(recommendation) !== undefined)) return make
   const ending = measured && endingOf(measured).kind
-  if (ending === 'not-enough-time')
-    return `${make === '' ? '' : `${make}. `}Not enough time to confirm or rule out a gain${unconfirmedText(recommendation)}`
+  if (ending === 'not-enough-time') return [...make, UNDECIDED, unconfirmedText(recommendation)]
   if (changes.length > 0) return make
-  // The remedies for slow requests are the advice.
-  if (slowAnswer(recommendation.latency) !== null) return ''
+  // The remedies for slow requests are the advice, and so are the cures of a shortage.
+  if (slowAnswer(recommendation.latency) !== null || lackSentences(recommendation.sizing).length > 0) return []
   const open = proposals.filter(({ decision, position }) => decision === 'offered' && position === 'your-choice').length
   const best = bestOffer(recommendation)
-  if (open > 0)
-    return `${hasDoubt ? '' : 'No change is required. '}${open === 1 ? 'One change' : `${open} changes`} to ${name} ${open === 1 ? 'is' : 'are'} optional${best === null ? '' : `. With ${best.label}: ${gainClause(best.gain, recommendation)}`}`
-  if (measured !== null && measured.today === undefined && untriedText(measured) !== '') return ''
+  if (open > 0) {
+    const optional = `${open === 1 ? 'one change' : `${open} changes`} to ${name} ${open === 1 ? 'is' : 'are'} optional`
+    const isSettled =
+      !hasDoubt && untriedText(recommendation) === '' && (recommendation.sizing?.shortages ?? []).length === 0
+    const answer = isSettled ? `No change is required, and ${optional}` : capitalised(optional)
+    return [best === null ? answer : `${answer}; with ${best.label}: ${gainClause(best.gain, recommendation)}`]
+  }
+  if (untriedText(recommendation) !== '') return []
   if (measured === null || ending !== 'fine' || hasDoubt || !isProven(measured))
-    return `No change to ${name} is recommended`
-  return `${name} is fine: no change is worth making`
+    return [`No change to ${name} is recommended`]
+  return [`${name} is fine: no change is worth making`]
 }
 
 function gainClause(gain: Prediction, recommendation: Recommendation): string {
@@ -151,7 +192,13 @@ function gainValues(gain: Prediction, recommendation: Recommendation): string {
 
 /** The changes that the headline counts. Those for a `--target` have their own sentence. */
 function rankedChanges(recommendation: Recommendation): readonly AdvisedChange[] {
-  const advised = advisedIn(recommendation, shownOutlook(recommendation))
+  // The sentence about a shortage covers its cures, and the larger size that is their alternative.
+  const shortages = awaitedShortages(recommendation.sizing)
+  const advised = advisedChanges(recommendation).filter(({ proposal, lines }) =>
+    shortages.every(
+      ({ key, awaited }) => !awaited.names.includes(proposal.name) && lines.every((line) => line.key !== key),
+    ),
+  )
   return byImportance(
     advised.filter(({ proposal }) => proposal.source !== 'target'),
     recommendation,
@@ -167,35 +214,41 @@ function targetText({ proposals }: Recommendation): string {
 }
 
 /**
- * The main change with its reason, and the others. A gain is that of all changes together.
+ * The main change with its reason. A gain is that of all changes together.
  * @param file null: the changes are in several places
  */
-function changesText(recommendation: Recommendation, file: string | null): string {
-  const { changes } = shownOutlook(recommendation)
-  const [main, ...others] = rankedChanges(recommendation)
+function changeSentences(recommendation: Recommendation, file: string | null): readonly string[] {
+  const { changes } = leadingOutlook(recommendation)
+  const [main, ...all] = rankedChanges(recommendation)
   const gain = headlineGain(recommendation)
   const result = gain === undefined ? '' : gainClause(gain, recommendation)
-  if (main === undefined) {
-    const action = targetText(recommendation) === '' ? actionText(changes, file) : ''
-    return [action, result && `With all changes: ${result}`].filter((sentence) => sentence !== '').join('. ')
-  }
-  const isAlone = others.length === 0 && targetText(recommendation) === ''
-  const action = actionText(main.lines, isAlone ? file : null) + acceptNote([main])
+  const hasTargets = targetText(recommendation) !== ''
+  if (main === undefined && lackSentences(recommendation.sizing).length > 0) return []
+  if (main === undefined) return [hasTargets ? '' : actionText(changes, file), result && `With all changes: ${result}`]
+  // The gain of written changes does not count those that wait for --accept.
+  const others = all.filter(({ proposal }) => main.proposal.decision === 'offered' || proposal.decision !== 'offered')
+  const isAlone = others.length === 0 && !hasTargets
+  const action = actionText(main.lines, isAlone && all.length === 0 ? file : null) + acceptNote([main])
   const fails = isMeasured(recommendation) && recommendation.race.startFailure !== null
   const isForGain =
     result !== '' &&
     worstHarmOf(main.proposal) === 'other' &&
     (hasMeasuredGain(main) || ['search', 'known'].includes(main.proposal.source))
-  const more = othersText(others, file)
-  if (fails) return `${action}${others.length === 0 ? '' : `, and ${more}`}: your configuration failed its trial`
-  if (isForGain) return `${action}${others.length === 0 ? '' : `, and ${more}`}: ${result}`
+  const together = others.length === 0 ? action : `${action}, and ${othersText(others, file)}`
+  if (fails) return [`${together}: your configuration failed its trial`]
+  if (isForGain) return [`${together}: ${result}`]
+  const several = all.length === others.length ? 'all changes' : 'the written changes'
   return [
-    `${action}: ${changeReason(main, sizeOf(main, recommendation.sizing))}`,
-    others.length === 0 ? '' : `Also ${more}`,
-    result && `With ${isAlone ? 'this change' : 'all changes'}: ${result}`,
+    `${action}: ${changeReason(main, recommendation.sizing)}`,
+    // A calculated figure stands in the table of its configuration.
+    gain?.basis === 'measured' ? `With ${isAlone ? 'this change' : several}: ${result}` : '',
   ]
-    .filter((sentence) => sentence !== '')
-    .join('. ')
+}
+
+/** The configuration that has the main change. */
+function leadingOutlook(recommendation: Recommendation): Outlook {
+  const [main] = rankedChanges(recommendation)
+  return main?.proposal.decision === 'offered' ? advisedOutlook(recommendation) : shownOutlook(recommendation)
 }
 
 /** An imperative clause in lower case. It names a single change, and counts several. */
@@ -209,7 +262,7 @@ function othersText(others: readonly AdvisedChange[], file: string | null): stri
 }
 
 /** Empty if a change had a trial, or if the answer is about something else than tuning. */
-function untriedText(recommendation: Recommendation): string {
+export function untriedText(recommendation: Recommendation): string {
   if (!isMeasured(recommendation) || isForNewServers(recommendation)) return ''
   const { race, wholeAdvice, targetPrices, plan } = recommendation
   const hasTried =
@@ -217,6 +270,7 @@ function untriedText(recommendation: Recommendation): string {
     (wholeAdvice ?? targetPrices) !== undefined ||
     race.rows.some(({ candidate }) => needsPairs(candidate))
   if (hasTried || race.trialCount === 0 || slowAnswer(recommendation.latency) !== null) return ''
+  if (advisedChanges(recommendation).length > 0) return 'No change was tried'
   const { bottleneck } = race
   if (bottleneck !== undefined && bottleneck.cause !== 'unclear' && recommendation.today === undefined)
     return `No change was tried. The bottleneck is ${bottleneckName(bottleneck)}: ${whyNoRemedy(bottleneck)}`
@@ -227,7 +281,7 @@ function untriedText(recommendation: Recommendation): string {
 
 /** The figure with which the answer opens: the gain of the changes, or else that of the best offer. */
 export function headlineGain(recommendation: Recommendation): Prediction | undefined {
-  const { changes, figures } = shownOutlook(recommendation)
+  const { changes, figures } = leadingOutlook(recommendation)
   if (changes.length === 0) return bestOffer(recommendation)?.gain
   const gains = figures.filter(({ effect, today }) => effect === 'better' && today !== null)
   // More capacity changes nothing for an ensemble far below it.
@@ -249,23 +303,21 @@ function bestOffer(recommendation: Recommendation): { readonly label: string; re
   return best === undefined || row === undefined ? null : { label: row.candidate.label, gain: predictionOf(best) }
 }
 
-function newServersText(recommendation: MeasuredRecommendation): string {
+function newServersSentences(recommendation: MeasuredRecommendation): readonly string[] {
   const answer = newServersAnswer(recommendation.recommendedPlan)
   const gain = shownOutlook(recommendation).figures.find(({ effect, today }) => effect === 'better' && today !== null)
-  if (gain !== undefined) return `${answer}: ${gainClause(gain, recommendation)}`
-  return endingOf(recommendation).kind === 'not-enough-time'
-    ? `${answer}. Not enough time to confirm or rule out a gain`
-    : answer
+  if (gain !== undefined) return [`${answer}: ${gainClause(gain, recommendation)}`]
+  return endingOf(recommendation).kind === 'not-enough-time' ? [answer, UNDECIDED] : [answer]
 }
 
-/** With the full stop before it. Empty unless the budget has ended pairs that point to a gain. */
+/** Empty unless the budget has ended pairs that point to a gain. */
 function unconfirmedText(recommendation: Recommendation): string {
   const [first] = rowsOf(recommendation).flatMap(({ outcome, candidate, effects: [effect] }) =>
     outcome === 'no-time' && effect !== undefined && isClear(effect) && looksBetter(effect)
       ? { label: candidate.label, effect }
       : [],
   )
-  return first === undefined ? '' : `. So far, with ${first.label}: ${figuresText(first.effect)}`
+  return first === undefined ? '' : `So far, with ${first.label}: ${figuresText(first.effect)}`
 }
 
 function fileName(path: string): string {

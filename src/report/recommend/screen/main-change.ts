@@ -5,7 +5,7 @@ import { isDanger } from '../../../advice/lint/harm.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { partOf } from '../../../config/deployment/change-keys.ts'
 import { ACCEPT_FLAG } from '../../../config/deployment/offer.ts'
-import { ownRowOf } from '../../../tools/recommend/decision/proposal.ts'
+import { ownRowOf, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
 import type { Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import { isDeadLine, type ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
@@ -13,19 +13,28 @@ import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
 import { changeText, sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import { capitalised } from '../../document/text.ts'
 import { worstHarmOf, type AdvisedChange } from './advised-changes.ts'
-import { PURGE_KEY, startsPurge } from './change-reason.ts'
+import { FILE_LIMIT_KEY, PURGE_KEY } from '../../../advice/sizing/provision.ts'
+import { SMALLER_LOG_FILES, isCure } from '../../../tools/sizing/cures.ts'
 
 const NAMED_KEYS_MAX = 3
 
 /** Each line counts once, although two proposals can set it. The most important change is the first. */
-export function byImportance(advised: readonly AdvisedChange[], { sizing }: Recommendation): readonly AdvisedChange[] {
+export function byImportance(
+  advised: readonly AdvisedChange[],
+  { sizing, remedies = [] }: Recommendation,
+): readonly AdvisedChange[] {
+  const isTooSmall = (change: AdvisedChange): boolean => sizeOf(change, sizing)?.verdict === 'too-small'
   const ranks: readonly ((change: AdvisedChange) => boolean)[] = [
     ({ proposal }) => worstHarmOf(proposal) !== 'other',
     ({ proposal }) => proposal.findings.some(isDanger),
-    (change) => sizeOf(change, sizing)?.verdict === 'too-small' && !isPurge(change),
-    ({ proposal }) => proposal.remedy !== null,
+    (change) => isTooSmall(change) && !isPurge(change) && !isInitLimit(change),
+    ({ proposal }) => proposal.name === SMALLER_LOG_FILES.name,
+    ({ proposal }) => remedies.some(({ name }) => name === proposal.name),
+    ({ proposal }) => isTuning(proposal) && (proposal.basis === 'measured' || proposal.benefit !== null),
     isPurge,
-    hasMeasuredGain,
+    ({ proposal }) => isTuning(proposal) || isCure(proposal.name),
+    // The speed of the copy is an assumption.
+    isTooSmall,
     ({ proposal }) => proposal.source !== 'pin',
     () => true,
   ]
@@ -35,8 +44,16 @@ export function byImportance(advised: readonly AdvisedChange[], { sizing }: Reco
     .filter(({ lines }, at, all) => lines.some((line) => !all.slice(0, at).some((each) => each.lines.includes(line))))
 }
 
+function isTuning({ source }: DecidedProposal): boolean {
+  return source === 'search' || source === 'known'
+}
+
 function isPurge({ lines }: AdvisedChange): boolean {
   return lines.some(({ key }) => key === PURGE_KEY)
+}
+
+function isInitLimit({ lines }: AdvisedChange): boolean {
+  return lines.some(({ key }) => key === 'initLimit')
 }
 
 export function hasMeasuredGain({ proposal }: AdvisedChange): boolean {
@@ -57,6 +74,10 @@ export function actionText(lines: readonly ListedChange[], file: string | null):
   if (first === undefined || keys.length > NAMED_KEYS_MAX)
     return `Change ${counted(keys.length, 'setting')}${place('in')}`
   if (keys.length === 1) return singleActionText(first, place)
+  // The limit on log files only accompanies a change.
+  const own = lines.filter(({ key }) => key !== 'preAllocSize' && key !== FILE_LIMIT_KEY)
+  if (own.length === 1 && keys.includes(FILE_LIMIT_KEY)) return `${actionText(own, file)} and limit the log files`
+  if (own.length === 0 && first.key === FILE_LIMIT_KEY) return singleActionText(first, place)
   const dead = lines.find(isDeadLine)
   const live = lines.find(({ to }) => to !== null)
   if (keys.length === 2 && dead !== undefined && live !== undefined)
@@ -93,4 +114,8 @@ export function acceptNote(changes: readonly AdvisedChange[]): string {
   const count = changes.filter(({ proposal }) => proposal.decision === 'offered').length
   if (count === 0) return ''
   return ` (${count === changes.length ? '' : `${count} of them `}written only with ${ACCEPT_FLAG})`
+}
+
+export function startsPurge({ key, from, to }: ListedChange): boolean {
+  return key === PURGE_KEY && Number(to) > 0 && Number(from) <= 0
 }

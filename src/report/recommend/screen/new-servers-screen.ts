@@ -3,8 +3,6 @@ import { counted, dateText } from '../../../base/text/numbers.ts'
 import { VOLUME_KEY } from '../../../advice/sizing/provision.ts'
 import type { NewServers, SetupStep } from '../../../tools/recommend/facts/new-servers.ts'
 import type { Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
-import { neededMemoryMiB } from '../../../tools/sizing/memory-advice.ts'
-import { memoryShortage, shortageText } from '../../../tools/sizing/memory-shortage.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import {
@@ -20,6 +18,9 @@ import {
   type Document,
   type Fact,
 } from '../../document/document.ts'
+import { neededMemoryMiB } from '../../../advice/sizing/limits.ts'
+import { lackSentences } from '../sizing/sizing-answer.ts'
+import { WAITING_TITLE, waitingEffects, waitingList } from './waiting-changes.ts'
 
 interface SharedParts {
   /** Sentences on the release, and on trouble in the inputs. */
@@ -30,21 +31,22 @@ interface SharedParts {
 }
 
 export function newServersScreen(
-  { startedAt, sizing }: Recommendation,
+  recommendation: Recommendation,
   servers: NewServers,
   { dangers, demand, next }: SharedParts,
 ): Document {
+  const { startedAt, sizing } = recommendation
   const { profiles, profileNames = Object.values(profiles) } = servers
-  const shortage = memoryShortage(sizing)
   return [
     {
       kind: 'title',
       leadsWithAnswer: true,
-      answer: `${shortage === null ? '' : `${shortageText(shortage)}. `}${newServersAnswer(servers)}`,
+      answer: lackSentences(sizing)[0] ?? newServersAnswer(servers),
       subject: `Calculated, not measured, for the presets ${profileNames.join(', ')}`,
       about: [dateText(startedAt)],
     },
     warnings([...servers.warnings, ...dangers]),
+    titled(WAITING_TITLE, indented(2, waitingList(recommendation, null), waitingEffects(recommendation))),
     titled('Each server needs', indented(2, facts(needsOf(servers, sizing), 12), paragraph(demand))),
     titled('Assumed', indented(2, list(servers.assumptions, 2))),
     setupBlocks(servers.steps),

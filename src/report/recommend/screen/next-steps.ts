@@ -1,11 +1,9 @@
 /** The commands that follow a recommendation. */
 import { counted } from '../../../base/text/numbers.ts'
-import { ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
 import { stopsServer } from '../../../advice/lint/harm.ts'
 import { isBlocked, type WrittenPlan } from '../../../advice/rollout/written-plan.ts'
 import { KNOWN_CHANGES } from '../../../tools/recommend/candidates/known-changes.ts'
 import {
-  awaitingConsent,
   isWithdrawn,
   listedChanges,
   ownRowOf,
@@ -19,7 +17,6 @@ import {
   type Recommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { isAcute } from '../../../tools/recommend/facts/recommend-facts.ts'
-import { MORE_MEMORY } from '../../../tools/sizing/memory-advice.ts'
 import { memoryShortage, moreMemoryStep } from '../../../tools/sizing/memory-shortage.ts'
 import { isRetiredOffer } from '../../../tools/recommend/facts/retired-lines.ts'
 import { commandAfter, line, type Document } from '../../document/document.ts'
@@ -30,6 +27,11 @@ import { checklistIn, type Destination } from '../rollout-section.ts'
 import { afterRunning } from '../running-section.ts'
 import { apacheStep } from '../../bench/apache-step.ts'
 import { runsOnApache } from '../../../plan/model/plan-traits.ts'
+import { MORE_MEMORY } from '../../../tools/sizing/larger-sizes.ts'
+import { endingOf } from '../../../tools/recommend/decision/ending.ts'
+import { awaitedShortages } from '../sizing/sizing-answer.ts'
+import { untriedText } from './headline.ts'
+import { waitingNames, waitingProposals } from './waiting-changes.ts'
 
 export interface NextCommands {
   /** Writes the files with one more offer. */
@@ -89,16 +91,15 @@ export function nextSteps(
     'Continue:',
     isMeasured(recommendation) && !isOfBuiltin ? continueCommand(recommendation, folder) : null,
   )
+  const waiting = waitingNames(recommendation)
+  const acceptStep = step('Accept the recommended changes:', waiting && next.accept(waiting))
   const all: readonly Step[] = [
-    memoryStep(recommendation, next),
+    awaitedShortages(recommendation.sizing).length > 0 ? acceptStep : memoryStep(recommendation, next),
     trouble.some(isAcute) ? doctor : null,
     needsRepair ? repairStep(recommendation, next) : null,
     isInDoubt ? onApache : null,
     step('Secure the servers:', choice?.source === 'target' ? next.accept(choice.name) : null),
-    step(
-      'Accept the recommended changes:',
-      awaitingConsent(recommendation).length > 0 ? next.accept(ALL_RECOMMENDED) : null,
-    ),
+    awaitedShortages(recommendation.sizing).length > 0 ? null : acceptStep,
     step('Rehearse:', isMeasured(recommendation) ? rehearseCommand(recommendation, folder) : null),
     checklist === null
       ? null
@@ -146,10 +147,13 @@ function writtenFile(recommendation: Recommendation, { folder, config }: Destina
 }
 
 function whyUnchanged(recommendation: Recommendation): string {
-  const { length } = awaitingConsent(recommendation)
+  const { length } = waitingProposals(recommendation)
   if (length > 0) return `${counted(length, 'change')} ${length === 1 ? 'needs' : 'need'} --accept`
   if (isWithdrawn(recommendation)) return 'the rehearsal failed'
   if (listedChanges(recommendation).length > 0) return 'the changes are outside this file'
+  if (isMeasured(recommendation) && endingOf(recommendation).kind === 'not-enough-time')
+    return 'the trials are undecided'
+  if (untriedText(recommendation) !== '') return 'no change was tried'
   return recommendation.proposals.some(({ decision, position }) => decision === 'offered' && position === 'your-choice')
     ? 'you have accepted no optional change'
     : 'no change is recommended'

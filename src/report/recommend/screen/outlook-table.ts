@@ -1,6 +1,6 @@
 /** Today beside the recommended configuration. */
 import { changeText } from '../../../base/text/numbers.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY } from '../../../advice/sizing/provision.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, PURGE_KEY } from '../../../advice/sizing/provision.ts'
 import { metricWords, USED_CAPACITY } from '../../../harness/measure/result/metric.ts'
 import type { TrialResults } from '../../../tools/recommend/decision/evidence.ts'
 import {
@@ -40,12 +40,14 @@ export type OutlookRows = 'all' | 'essential' | 'others'
  * One table for the user's servers and one for the test servers, so that a reader cannot take one for the other.
  *
  * @param trials null if there were none; the title then says that all values are calculated
+ * @param column the title of the changed values
  */
 export function outlookTable(
   { sizes, figures }: Outlook,
   wanted: OutlookRows,
   trials: TrialResults | null = null,
   groups: readonly ServerGroup[] = SERVER_GROUPS,
+  column = 'recommended',
 ): Document {
   const speedRow = (figure: Prediction): Row =>
     trials !== null && figure.metric === USED_CAPACITY ? usedShareRow(figure, trials) : comparedRow(figure)
@@ -59,7 +61,7 @@ export function outlookTable(
     .filter(({ sources }) => groups.includes(serversOf(sources)))
   if (figures.length === 0 && sizes.filter(isShown).every(({ today }) => today === null))
     return table(
-      ['', ...right('recommended')],
+      ['', ...right(column)],
       shown.map(({ name, recommended }) => [name, recommended]),
     )
   const remarkOf = ({ remark, sources, recommended }: Row): Text =>
@@ -68,7 +70,7 @@ export function outlookTable(
       : joined([remark, sourceRemark(sources)].filter((part) => part !== ''))
   return groups.map((servers) =>
     table(
-      [trials === null ? '' : servers, ...right('today', 'recommended'), ''],
+      [trials === null ? '' : servers, ...right('today', column), ''],
       shown
         .filter(({ sources }) => serversOf(sources) === servers)
         .map((row) => [row.name, row.today, row.recommended, remarkOf(row)]),
@@ -104,7 +106,9 @@ function isShown({ key, recommended, verdict, today }: OutlookSize): boolean {
   if (recommended === null) return false
   // A changed setting has its own line.
   const isToCheck = today === null && key === 'size'
-  return MAIN_SIZES.includes(key) || isToCheck || (verdict === 'too-small' && recommended === today)
+  return (
+    MAIN_SIZES.includes(key) || isToCheck || (verdict === 'too-small' && recommended === today && key !== PURGE_KEY)
+  )
 }
 
 /** @param isCalculated without trials, the heap and the memory are the answer, even if today's values are unknown */
@@ -112,12 +116,14 @@ function sizeRow(size: OutlookSize, isCalculated: boolean): Row {
   const { key, today, recommended, isLowerBound, verdict, sources } = size
   const least = isLowerBound === true && today === null ? 'at least ' : ''
   const isAnswer = isCalculated && isLowerBound !== true && MAIN_SIZES.includes(key)
-  const unchanged = verdict === 'too-small' ? 'optional' : 'same'
   return {
     name: sizeName(key),
     today: sizeValue(key, today),
-    recommended: recommended === today ? unchanged : `${least}${sizeValue(key, recommended)}`,
-    remark: verdict === 'unknown' && today !== null ? 'not verified' : sizeVerdictText(size),
+    recommended: recommended === today ? 'same' : `${least}${sizeValue(key, recommended)}`,
+    remark:
+      verdict === 'unknown' && today !== null
+        ? 'not verified'
+        : [sizeVerdictText(size), verdict === 'too-small' && recommended !== today ? ' today' : ''],
     sources,
     isEssential: (recommended !== today && (today !== null || isAnswer)) || verdict === 'too-small',
   }

@@ -5,9 +5,10 @@ import { isMeasured, type Recommendation } from '../../../tools/recommend/decisi
 import { indented, list, titled, type Document } from '../../document/document.ts'
 import { code, type Text } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
-import { advisedIn, byWorstFinding, type AdvisedChange } from './advised-changes.ts'
+import { byWorstFinding, advisedChanges } from './advised-changes.ts'
 import { editItem } from './edit-item.ts'
-import { shownOutlook } from './headline.ts'
+import { waitingProposals } from './waiting-changes.ts'
+import { isCure } from '../../../tools/sizing/cures.ts'
 
 export interface PositionDetail {
   /** The items of a list that get their reason or question. The others are only named. */
@@ -26,7 +27,7 @@ export function positionLists(
   recommendation: Recommendation,
   changed: RecommendedDeployment | null,
   detail: PositionDetail,
-): Document {
+): Readonly<Record<'written' | 'optional', Document>> {
   const { startFile, running, remedies = [], targets = [] } = recommendation
   // The remedies and the targets have lists of their own.
   const proposals = recommendation.proposals.filter(
@@ -35,28 +36,38 @@ export function positionLists(
 
   const offered = (wanted: Stance['position']): readonly DecidedProposal[] =>
     proposals.filter(({ decision, position }) => decision === 'offered' && position === wanted).sort(byWorstFinding)
-  const made = advisedChanges(recommendation).filter(({ proposal }) => proposals.includes(proposal))
+  const made = advisedChanges(recommendation).filter(
+    ({ proposal }) => proposals.includes(proposal) && proposal.decision === 'applied',
+  )
+  const waiting = waitingProposals(recommendation)
   const isSeen = isMeasured(recommendation) || (startFile ?? running) !== null
-  const choice = detail.hasChoiceReasons ? 'reason' : 'question'
-  return [
-    listOf(
-      isSeen ? 'Recommended' : 'Check on your servers',
-      made,
-      detail.recommended,
-      ({ proposal, lines }, isShort) =>
-        editItem(proposal, changed, { label: 'lines', detail: isShort ? 'label' : 'reason', lines }),
-      ({ proposal }) => ownRowOf(proposal)?.outcome === 'gain',
-    ),
+  // No table has the figures of a calculated cure.
+  const choiceDetail = ({ name, source }: DecidedProposal): 'reason' | 'question' =>
+    detail.hasChoiceReasons || (isCure(name) && source === 'calculation') ? 'reason' : 'question'
+  const written = listOf(
+    isSeen ? 'Recommended' : 'Check on your servers',
+    made,
+    detail.recommended,
+    ({ proposal, lines }, isShort) =>
+      editItem(proposal, changed, { label: 'lines', detail: isShort ? 'label' : 'reason', lines }),
+    ({ proposal }) => ownRowOf(proposal)?.outcome === 'gain',
+  )
+  const optional = [
     listOf(
       ['Optional, with ', code(`${ACCEPT_FLAG} NAME`)],
-      offered('your-choice'),
+      offered('your-choice').filter((proposal) => !waiting.includes(proposal)),
       detail.choices,
-      (proposal, isShort) => editItem(proposal, changed, { label: 'name', detail: isShort ? 'label' : choice }),
+      (proposal, isShort) =>
+        editItem(proposal, changed, {
+          label: 'name',
+          detail: isShort ? 'label' : choiceDetail(proposal),
+        }),
     ),
     listOf('Not worth it', detail.hasDismissed ? offered('not-worth-it') : [], detail.dismissed, (proposal, isShort) =>
       editItem(proposal, changed, { label: 'name', detail: isShort ? 'label' : 'reason' }),
     ),
   ]
+  return { written, optional }
 }
 
 /**
@@ -80,8 +91,4 @@ function listOf<Item>(
     .map((item, at) => [at === 0 ? '' : '; ', itemText(item, true)])
   const full = items.slice(0, most).map((item) => itemText(item, false))
   return titled(title, indented(2, list([...full, ...alone, labels.length > 0 && labels], HANG)))
-}
-
-export function advisedChanges(recommendation: Recommendation): readonly AdvisedChange[] {
-  return advisedIn(recommendation, shownOutlook(recommendation))
 }

@@ -85,7 +85,7 @@ export function raceTable(
         (row.outcome === 'not-measured' && isForSpeed(row.candidate) && row.candidate.needsApache !== true)) &&
       proposalFor(row, recommendation) === undefined,
   )
-  const skipped = rows.filter(({ outcome, pairs }) => outcome === 'no-time' && pairs.length === 0)
+  const skipped = all.filter(({ outcome, pairs }) => outcome === 'no-time' && pairs.length === 0)
   const notes = [
     skipped.length > 0 && `No time was left to test ${listed(skipped.map(({ candidate }) => candidate.label))}.`,
     rows.some((row) => calculatedIn(row) !== null) && '* Calculated.',

@@ -39,19 +39,23 @@ import {
   notesOf,
   snapshotPaceText,
   titleOf,
-  treeFitText,
   warningsOf,
+  unknownNotes,
+  heapUseText,
 } from './conditions.ts'
 import { dangersOf, leftFindings, sharedLogText } from './dangers.ts'
 import { fileSpeedOf, fileSpeedText, withoutFileSpeed } from './file-speed.ts'
-import { headlineGain, shownOutlook } from './headline.ts'
+import { headlineGain, outcomeText } from './headline.ts'
 import { needsOf, newServersScreen } from './new-servers-screen.ts'
 import { newFigures, outlookTable, type OutlookRows } from './outlook-table.ts'
-import { advisedChanges, positionLists, type PositionDetail } from './positions.ts'
+import { positionLists, type PositionDetail } from './positions.ts'
 import { pricedChoices } from './priced-choices.ts'
 import { apacheHint, raceTable, shownRows, type RowDetail } from './race-table.ts'
 import { remedyList } from './remedies.ts'
 import { targetSections } from './targets.ts'
+import { awaitedShortages } from '../sizing/sizing-answer.ts'
+import { advisedOutlook, advisedChanges, shownOutlook } from './advised-changes.ts'
+import { WAITING_TITLE, waitingEffects, waitingList } from './waiting-changes.ts'
 
 export const SCREEN = { lines: 40, columns: 80 } as const
 
@@ -140,16 +144,27 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
   const hasRacedChange =
     measured !== null && shownRows(measured).some(({ outcome }) => outcome === 'gain' || outcome === 'priced')
   const lists = positionLists(recommendation, changed, detail)
-  const whole = shownOutlook(recommendation)
+  const waiting = titled(
+    WAITING_TITLE,
+    indented(2, waitingList(recommendation, changed, detail.recommended), waitingEffects(recommendation)),
+  )
+  const outcome = outcomeText(recommendation, changed)
+  const isShort = awaitedShortages(sizing).length > 0
+  const unknowns = unknownNotes(recommendation)
+  const notes = notesOf(recommendation).filter((note) => !unknowns.includes(note))
   return [
     titleOf(recommendation, changed),
     warningsOf(recommendation, detail.hasFixes),
     group(remedyList(recommendation, detail.hasFixes, changed), latencyLines(recommendation.latency, detail.notes > 0)),
     targetSections(recommendation, changed),
 
-    hasRacedChange || whole.changes.length === 0 ? [race, lists] : [lists, race],
-
+    isShort ? waiting : null,
+    hasRacedChange || advisedOutlook(recommendation).changes.length === 0
+      ? [race, lists.written]
+      : [lists.written, race],
     sizesOf(recommendation, detail),
+    isShort ? null : waiting,
+    lists.optional,
     measured && pricedChoices(measured),
     paragraph(doubtTexts(...(changed?.before.servers ?? []).map(({ knowledge }) => knowledge.image)).join(' ')),
     leftFindings(recommendation, detail.hasFixes, sharedLogText(recommendation)),
@@ -161,7 +176,8 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
       measured && apacheHint(measured),
       measured === null && sizing !== null && detail.notes > 0 ? paragraph(demandText(sizing.production)) : null,
       paragraph([rollout, measured === null ? '' : rehearsalLine(measured)].join(' ').trim()),
-      warnings(notesOf(recommendation).slice(0, detail.notes), 'Note'),
+      warnings([...unknowns, ...notes.slice(0, detail.notes)], 'Note'),
+      outcome === '' ? null : paragraph(`Result: ${outcome}`),
       next,
     ),
   ]
@@ -182,7 +198,9 @@ export function sizesOf(
   return groups.map((servers) =>
     group(
       outlookTable(withoutGuesses(outlook, sizing), outlookRows, measured, [servers]),
-      servers === 'your servers' ? [paragraph(treeFitText(sizing)), paragraph(snapshotPaceText(recommendation))] : null,
+      servers === 'your servers'
+        ? paragraph([heapUseText(sizing), snapshotPaceText(recommendation)].join(' ').trim())
+        : null,
     ),
   )
 }

@@ -1,12 +1,10 @@
 /** The calculated sizes and the room for growth. */
-import { listed } from '../../../base/kernel/list-text.ts'
 import { counted, rounded, significant } from '../../../base/text/numbers.ts'
 import { dailyWriteRate } from '../../../advice/sizing/demand.ts'
 import { GROWTH_MAX, isExceeded, type Room } from '../../../advice/sizing/room.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
-import { memoryShortage } from '../../../tools/sizing/memory-shortage.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
-import { aclNotes, type Sizing } from '../../../tools/sizing/sizing.ts'
+import type { Sizing } from '../../../tools/sizing/sizing.ts'
 import {
   type Document,
   facts,
@@ -19,8 +17,9 @@ import {
   warnings,
 } from '../../document/document.ts'
 import { marked, type Text } from '../../document/text.ts'
+import { aclNotes } from '../../../tools/sizing/size-notes.ts'
+import { PURGE_KEY } from '../../../advice/sizing/provision.ts'
 
-const PURGE = 'autopurge.purgeInterval'
 const MARGIN = 'A calculated size has a margin for growth, so a smaller one can be enough. '
 const VERDICTS = {
   'too-small': 'too small',
@@ -44,7 +43,7 @@ export function sizingSection(answer: Sizing, isNew = false): Document {
     sizeName(size.key),
     ...(hasToday ? [size.today === null ? '' : sizeValue(size.key, size.today)] : []),
     calculatedText(size),
-    [sizeVerdictText(size), conditionText(size)],
+    sizeVerdictText(size),
   ])
   return [
     section(
@@ -74,52 +73,6 @@ export function isGuess(
   return today === null && isLowerBound === true && (sizing === null || !hasDemand(sizing))
 }
 
-/** Without the last full stop. */
-export function sizingHeadline(sizing: Sizing): string {
-  const { sizes } = sizing
-  const withVerdict = (verdict: CalculatedSize['verdict']): readonly string[] =>
-    sizes.filter((size) => size.verdict === verdict && size.key !== PURGE).map(({ key }) => sizeName(key))
-  const spare = withVerdict('larger-than-needed')
-  const short = shortSizesText(sizing)
-  if (short !== '' || memoryShortage(sizing) !== null) return short
-  if (spare.length > 0) return `Larger than needed: ${spare.join(', ')}`
-  if (sizes.some(({ key, verdict }) => key === 'jvm.heapMiB' && verdict === 'enough'))
-    return `Large enough: ${withVerdict('enough').join(', ')}`
-  const [heap, memory] = (['jvm.heapMiB', 'container.memoryMiB'] as const).map((key) => {
-    const { calculated = null } = sizes.find((size) => size.key === key) ?? {}
-    return calculated === null ? null : sizeValue(key, calculated)
-  })
-  // The heap stays, and the table has the memory for it.
-  const ownHeap = sizes.find(({ key }) => key === 'jvm.heapMiB')?.today ?? null
-  if (heap !== null && ownHeap !== null)
-    return `zktune knows too little about your data to check the heap of ${sizeValue('jvm.heapMiB', ownHeap)}`
-  const isLowerBound = sizes.some((size) => size.key === 'jvm.heapMiB' && size.isLowerBound === true)
-  return heap === null
-    ? 'zktune knows too little about your data to size the heap'
-    : `Each server needs ${isLowerBound ? 'at least ' : ''}a heap of ${heap} and ${memory} of memory`
-}
-
-/** Sentences without the last full stop; empty if no size is too small. @param except another sentence covers this size */
-export function shortSizesText(sizing: Sizing, except?: CalculatedSize['key']): string {
-  // The sentence about missing memory opens the headline, and covers the heap too.
-  const covered = [except, ...(memoryShortage(sizing) === null ? [] : ['jvm.heapMiB', 'container.memoryMiB'])]
-  const keys = sizing.sizes.flatMap(({ key, verdict }) =>
-    verdict === 'too-small' && !covered.includes(key) ? key : [],
-  )
-  const small = keys
-    .filter((key) => key !== 'size' && key !== PURGE && key !== 'initLimit')
-    .map((key) => (key === 'container.openFiles' ? `limit of ${sizeName(key)}` : sizeName(key)))
-  return [
-    keys.includes('size') && 'The ensemble has too few voters',
-    small.length > 0 && `The ${listed(small)} ${small.length === 1 ? 'is' : 'are'} too small`,
-    // The speed of the copy is an assumption.
-    keys.includes('initLimit') && 'The initLimit may be too short',
-    keys.includes(PURGE) && 'Old snapshots pile up on the disk',
-  ]
-    .filter((sentence) => sentence !== false)
-    .join('. ')
-}
-
 function momentText({ production, servers: { count, down } }: Sizing): string {
   const growth =
     production.growth === 1 ? '' : ` They are for ${rounded(production.growth)} times today's data, clients and writes.`
@@ -132,29 +85,23 @@ function momentText({ production, servers: { count, down } }: Sizing): string {
 
 export function sizeVerdictText({ key, verdict, today }: Pick<CalculatedSize, 'key' | 'verdict' | 'today'>): Text {
   if (verdict !== 'too-small') return VERDICTS[verdict]
-  if (key === PURGE) return marked('alert', (today ?? 0) > 0 ? 'too long' : 'fills the disk')
+  if (key === PURGE_KEY) return marked('alert', (today ?? 0) > 0 ? 'too long' : 'fills the disk')
   return marked('alert', key === 'size' ? 'too few' : VERDICTS[verdict])
 }
 
-function conditionText({ verdict, withCalculated }: CalculatedSize): string {
-  if (withCalculated === undefined || verdict === 'unknown') return ''
-  return ` for your ${withCalculated.key === PURGE ? 'purge' : sizeName(withCalculated.key)}`
-}
-
-function calculatedText({ key, calculated, withCalculated, isLowerBound }: CalculatedSize): string {
+function calculatedText({ key, calculated, isLowerBound }: CalculatedSize): string {
   if (calculated === null) return ''
-  return `${isLowerBound === true ? 'at least ' : ''}${sizeValue(key, withCalculated?.value ?? calculated)}`
+  return `${isLowerBound === true ? 'at least ' : ''}${sizeValue(key, calculated)}`
 }
 
-/** The column is one plan. The files, the verdicts and the reasons are for the values that stay. */
+/** The sizes are those of the written files, so they do not count a change that waits for `--accept`. */
 function keptText({ sizes, recommended: { values } }: Sizing): string {
   const sentences = sizes.flatMap(({ key, calculated, withCalculated }) => {
     if (key === 'size' && calculated !== null && values.size !== null && values.size !== calculated)
       return `The other sizes are for your ${counted(values.size, 'voter')}.`
     if (withCalculated === undefined) return []
-    const other = withCalculated.key === PURGE ? 'purge interval' : sizeName(withCalculated.key)
-    const kept = sizeValue(withCalculated.key, values[withCalculated.key])
-    return `The ${sizeName(key)} above fits the calculated ${other}. With your ${other} of ${kept} it is ${sizeValue(key, calculated)}, and the rest of this answer uses that.`
+    const other = withCalculated.key === PURGE_KEY ? 'purge interval' : sizeName(withCalculated.key)
+    return `The ${sizeName(key)} is calculated for your ${other}. With the calculated ${other}, it is ${sizeValue(key, withCalculated.value)}.`
   })
   return sentences.join(' ')
 }
@@ -172,13 +119,13 @@ function periodText(sizes: readonly CalculatedSize[]): string {
 }
 
 function isWithinMargin({ key, verdict, today, calculated }: CalculatedSize): boolean {
-  return key !== PURGE && verdict === 'enough' && today !== null && today < (calculated ?? 0)
+  return key !== PURGE_KEY && verdict === 'enough' && today !== null && today < (calculated ?? 0)
 }
 
 /** New files keep a usual value while it is enough, even if the calculated one is higher. */
 function withKeptValue(size: CalculatedSize, { production, recommended }: Sizing): CalculatedSize {
   const { key, calculated, why } = size
-  const kept = recommended.values[key]
+  const kept = recommended.values[key] ?? null
   return kept !== null && kept < (calculated ?? 0) && isExceeded(key, production, recommended) === false
     ? {
         ...size,
@@ -192,7 +139,7 @@ function isTelling({ key, verdict }: CalculatedSize): boolean {
 }
 
 function reasons(sizes: readonly CalculatedSize[]): Document {
-  return facts(sizes.map(({ key, why }) => [key === PURGE ? 'purge' : sizeName(key), why]))
+  return facts(sizes.map(({ key, why }) => [key === PURGE_KEY ? 'purge' : sizeName(key), why]))
 }
 
 function roomBlocks({ room: { today, recommended }, changes }: Sizing): Document {

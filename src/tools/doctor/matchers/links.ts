@@ -1,7 +1,7 @@
 /** Tells a link that a limit or a port breaks from one that a restart closes. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { counted, sizeText } from '../../../base/text/numbers.ts'
-import { fullSyncMs, initLimitMsFor, isInitLimitTooShort, snapshotBytesOf } from '../../../advice/sizing/full-sync.ts'
+import { fullSyncMs, initLimitMsFor, isInitLimitTooShort } from '../../../advice/sizing/full-sync.ts'
 import { countOf, inOrder, largest, only, type EvidenceSet } from '../evidence-set.ts'
 import type { SignalEvent } from '../../inputs/observations.ts'
 import { who } from '../finding.ts'
@@ -9,6 +9,7 @@ import type { RuleInput, RuleMatch } from '../rule.ts'
 import { timeText } from '../../inputs/time-text.ts'
 import { afterStart, frequentGroups, spanMs } from './repetition.ts'
 import { WAIT_MS } from './waits.ts'
+import { snapshotBytesOf } from '../../../advice/sizing/snapshot-model.ts'
 
 const secondsText = (ms: number): string => durationText(ms, 2)
 const TICK_EXAMPLE_MS = 2_000

@@ -2,17 +2,17 @@
 import { MIB } from '../../../base/kernel/units.ts'
 import { grouped, sizeText } from '../../../base/text/numbers.ts'
 import { stated, UNKNOWN_PRODUCTION } from '../../../config/production/production.ts'
-import { liveHeapParts, liveHeapPerServer } from '../../../advice/sizing/demand.ts'
 import { PURGE_HOURS } from '../../../advice/sizing/disk.ts'
 import { heapAfterExhaustion, isHeapFarTooLarge, isHeapTooSmall, memoryFor } from '../../../advice/sizing/memory.ts'
 import { fileLimitFor } from '../../../advice/sizing/open-files.ts'
-import { heapAdvice } from '../../sizing/memory-advice.ts'
-import { provisionOf } from '../../sizing/provision-of.ts'
-import { evidenceOf } from '../../sizing/size-evidence.ts'
 import { NO_TIME, type SignalEvent } from '../../inputs/observations.ts'
 import { countOf, largest, only, subjectsOf, type EvidenceSet } from '../evidence-set.ts'
 import { listText } from '../finding.ts'
 import type { RuleInput, RuleMatch } from '../rule.ts'
+import { provisionOf } from '../../../advice/sizing/provision-of.ts'
+import { evidenceOf } from '../../../advice/sizing/size-evidence.ts'
+import { limitOf, predict } from '../../../advice/sizing/prediction.ts'
+import { HEAP_KEY } from '../../../advice/sizing/provision.ts'
 
 export function diskFull({
   evidence,
@@ -73,8 +73,13 @@ export function heapFull({ evidence, open, follow }: RuleInput): RuleMatch<HeapF
 /** The largest part of the live heap. */
 export function heapContent({ sizing }: EvidenceSet): 'tree' | 'watches' | 'writes' {
   if (sizing === undefined) return 'tree'
-  const { tree, watches, writes } = liveHeapParts(sizing.production, sizing.provision)
-  if (Math.max(watches, writes) <= Math.max(tree, NOTABLE_HEAP_BYTES)) return 'tree'
+  const {
+    znodes = 0,
+    values = 0,
+    watches = 0,
+    writes = 0,
+  } = predict(sizing.production, sizing.provision).heap?.parts ?? {}
+  if (Math.max(watches, writes) <= Math.max(znodes + values, NOTABLE_HEAP_BYTES)) return 'tree'
   return watches > writes ? 'watches' : 'writes'
 }
 
@@ -87,8 +92,8 @@ function heapOf(
   const tree = { znodes: stated(znodes, 'doctor'), dataBytes: stated(dataBytes, 'doctor') }
   const production = { ...UNKNOWN_PRODUCTION, ...tree, ...sizing?.production }
   const provision = sizing?.provision ?? provisionOf(null, production)
-  const { calculated } = heapAdvice({ production, today: provision, provision }).size
-  return { liveBytes: liveHeapPerServer(production, provision) ?? 0, neededBytes: (calculated ?? 0) * MIB }
+  const prediction = predict(production, provision)
+  return { liveBytes: prediction.heap?.liveBytes ?? 0, neededBytes: (limitOf(prediction, HEAP_KEY)?.needed ?? 0) * MIB }
 }
 
 function noteLargeHeap(

@@ -9,9 +9,9 @@ import { shareOf } from '../space/workload-activities.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import type { TrialOutcome } from '../trials/trial-log.ts'
 import type { Candidate } from './candidate.ts'
-import { snapshotBytesOf } from '../../../plan/model/state-size.ts'
 import { remediesFor } from './bottleneck-remedies.ts'
 import { SIZE_LIMITS } from '../../../plan/model/size-limits.ts'
+import { stateSnapshotBytes } from '../../../plan/model/state-size.ts'
 
 export type FirstTrial = Pick<Extract<TrialOutcome, { kind: 'measured' }>, 'metrics' | 'bottleneck' | 'gcShare'>
 
@@ -70,7 +70,7 @@ function fitsBottleneck(
 }
 
 function canCollectorWin({ state }: RunPlan): boolean {
-  return state !== undefined && snapshotBytesOf(state) >= SIZE_LIMITS.collectorSnapshotBytes
+  return state !== undefined && stateSnapshotBytes(state) >= SIZE_LIMITS.collectorSnapshotBytes
 }
 
 /** @returns a sentence if the user's value cannot slow down a trial; else null */

@@ -17,7 +17,6 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import { dailyWriteRate, transactionBytesIn } from '../../../advice/sizing/demand.ts'
 import { liveHeapBytes } from '../../../advice/sizing/live-heap.ts'
 import { findCost, type CostName, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
-import { hasRoomFor } from '../../sizing/fewer-snapshots.ts'
 import type { Sizing } from '../../sizing/sizing.ts'
 import { recordedRate } from '../facts/checked-load.ts'
 import { keysThatNeed } from '../facts/default-values.ts'
@@ -33,7 +32,8 @@ import type { EnsembleFacts } from './known-change.ts'
 import { KNOWN_CHANGES } from './known-changes.ts'
 import { coresWithFraction } from '../../../plan/model/server-cores.ts'
 import { settingsOf } from '../../../plan/steps/plan-settings.ts'
-import { snapshotBytesOf } from '../../../plan/model/state-size.ts'
+import { stateSnapshotBytes } from '../../../plan/model/state-size.ts'
+import { hasRoomFor } from '../../sizing/cures.ts'
 
 export interface FittingOptions {
   /** The release that will use the recommended files. */
@@ -148,7 +148,7 @@ export function recalculated(
             // The clients of a single server wait for its restart.
             electionMs: (cost('wait.crash')?.log ?? replay).msPerTransaction,
           },
-    hasRoomFor: (snapCount) => hasRoomFor(snapCount, sizing),
+    hasRoomFor: (snapCount) => hasRoomFor(snapCount, sizing.production, sizing.recommended),
   }
   const values: Readonly<Record<string, string | null>> = known.valuesFor(facts) ?? {}
   const changes = change.changes.map((each) => ({ ...each, to: values[each.key] ?? each.to }))
@@ -214,7 +214,7 @@ function factsOf(
     hasTlsClients: plan.clients.tls !== 'none',
     writesPerSecond: dailyWriteRate(production ?? {}) ?? (recordedRate(plan) ?? 0) * shares.writes,
     syncMs,
-    snapshotBytes: full === null ? dataBytes : snapshotBytesOf(full),
+    snapshotBytes: full === null ? dataBytes : stateSnapshotBytes(full),
     liveHeapBytes: liveHeapBytes({ znodes: tree.znodes, dataBytes, watches: watchesPerServer }),
     watches,
     watchesPerPath: watchesPerServer / Math.max(1, full?.watchedPaths ?? 0),

@@ -5,10 +5,10 @@ import type { ExplainedLatency, LatencyCause } from '../../../config/production/
 import type { Layout } from '../../../config/production/latency/layout.ts'
 import type { Facts } from '../../../config/production/production.ts'
 import type { Workload } from '../../../plan/model/plan.ts'
-import type { LogSpeed } from '../../../advice/sizing/snap-count.ts'
 import type { CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
 import type { CalculatedSize } from '../../sizing/advice.ts'
 import type { Candidate, PlannedRemedy } from './candidate.ts'
+import type { LogSpeed } from '../../../advice/sizing/snapshot-model.ts'
 
 /** The parts of a change that depend on the ensemble. */
 export type Review = Partial<

@@ -34,8 +34,8 @@ import {
   withoutWorkers,
 } from './reviews.ts'
 import type { RecordedKey } from '../../../config/catalogue/failure-records.ts'
+import { COMPACT_WATCH_MANAGER, COMPACT_WATCHES, FEWER_SNAPSHOTS } from '../../sizing/cures.ts'
 
-const COMPACT_WATCHES = 'org.apache.zookeeper.server.watch.WatchManagerOptimized'
 const SHORT_SESSIONS_SHARE = 0.05
 /** Below it, the heap causes the pauses, with any collector. */
 const TINY_HEAP_MIB = 256
@@ -376,17 +376,12 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     },
   },
   {
-    // Source: ZOOKEEPER-1177.
-    name: 'compact-watches',
+    ...COMPACT_WATCHES,
     action: 'Sets watchManagerName to the class WatchManagerOptimized.',
-    why: 'This watch manager keeps each watch as one bit.',
-    costlyLines: [`watchManagerName=${COMPACT_WATCHES}`],
-    cost: 'addWatch fails with error -5',
-    question: 'Are you sure that no client uses persistent or recursive watches, as CuratorCache does?',
-    losses: ['persistent-watches'],
+    costlyLines: [`watchManagerName=${COMPACT_WATCH_MANAGER}`],
     forFacts: {
       valuesFor: ({ watches, watchesPerPath, usesAddWatch }) =>
-        watches >= 100_000 && watchesPerPath >= 4 && !usesAddWatch ? { watchManagerName: COMPACT_WATCHES } : null,
+        watches >= 100_000 && watchesPerPath >= 4 && !usesAddWatch ? { watchManagerName: COMPACT_WATCH_MANAGER } : null,
       aims: [{ metric: 'heap.live', test: 'ordinary' }],
       costTests: ['full'],
     },
@@ -410,12 +405,8 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     },
   },
   {
-    // Source: ZooKeeperServer.shutdown, which calls fastForwardDataBase in each election.
-    name: 'fewer-snapshots',
-    action: 'Raises snapCount or snapSizeLimitInKb.',
-    why: 'Each snapshot writes the whole tree.',
-    cost: 'each restart and each election reads a longer log',
-    question: 'Is it acceptable that restarts and elections take longer?',
+    ...FEWER_SNAPSHOTS,
+    action: 'Raises snapCount or snapSizeLimitInKb, and limits the size of a log file with txnLogSizeLimitInKb.',
     forCause: { stages: STAGES, trial: 'none', fitFor: fewerSnapshots },
     forFacts: {
       valuesFor: (facts) =>
@@ -493,11 +484,8 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     },
   },
   {
-    name: 'fewer-snapshots',
+    ...FEWER_SNAPSHOTS,
     label: 'snapCount=1000000',
-    why: 'Each snapshot writes the whole tree.',
-    cost: 'each restart and each election reads a longer log',
-    question: 'Is it acceptable that restarts and elections take longer?',
     forFacts: higherLimit('snapshots', 'snapCount', 1_000_000),
   },
   {

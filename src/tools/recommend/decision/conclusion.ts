@@ -5,8 +5,9 @@ import { decide } from './decision.ts'
 import type { Evidence } from './evidence.ts'
 import { outlookOf } from './outlook/outlook.ts'
 import { rankedRemedies } from './outlook/ranked-remedies.ts'
-import { isWithdrawn, type Proposal } from './proposal.ts'
+import { isWithdrawn, type Proposal, awaitingConsent } from './proposal.ts'
 import { isMeasured, lackedTime, type Recommendation } from './recommendation.ts'
+import type { Provision } from '../../../advice/sizing/provision.ts'
 
 /** Everything on which `recommend` decides. */
 export interface DecisionInputs<Found extends Evidence = Evidence> {
@@ -34,11 +35,16 @@ export function concluded(inputs: DecisionInputs, checked = advised(inputs)): Re
   const isRehearsalCutShort = rehearsal !== undefined && lackedTime(rehearsal)
   const evidence = inputs.evidence.kind === 'trials' ? { ...inputs.evidence, isRehearsalCutShort } : inputs.evidence
   const written = decide(facts, proposals, evidence)
+  const accepted = isRehearsalCutShort ? advised({ ...inputs, evidence }) : checked
   return {
-    ...written,
+    ...withOutlook(written, facts.provision),
     ...(rehearsal === undefined ? {} : { rehearsal }),
-    outlook: outlookOf(isRehearsalCutShort ? advised({ ...inputs, evidence }) : checked, facts.provision),
-    predictions: outlookOf(written, facts.provision).figures.filter(({ isUntested }) => isUntested !== true),
+    ...(awaitingConsent(written).length > 0 && { outlookWithAccept: outlookOf(accepted, facts.provision) }),
     remedies: rankedRemedies(written),
   }
+}
+
+export function withOutlook(recommendation: Recommendation, today: Provision): Recommendation {
+  const outlook = outlookOf(recommendation, today)
+  return { ...recommendation, outlook, predictions: outlook.figures.filter(({ isUntested }) => isUntested !== true) }
 }

@@ -35,6 +35,12 @@ import {
 } from './proposal.ts'
 import { appliedRows, type MeasuredRecommendation, type Recommendation } from './recommendation.ts'
 import { withMeasuredGain } from './row-proposals.ts'
+import type { ValueChange } from '../../../config/deployment/fix.ts'
+import { withBoundedFiles } from './bounded-log.ts'
+import { withMeasuredSizes } from './measured-sizes.ts'
+
+const RESIZED_SOURCES: readonly Proposal['source'][] = ['search', 'known', 'doctor']
+const PINNED = '--pin has set it'
 
 export function decide(facts: RecommendFacts, proposals: readonly Proposal[], evidence: Evidence): Recommendation {
   const { line, startFile, zookeeperVersion, mends, trouble, releases, running, server } = facts
@@ -73,16 +79,16 @@ function sizingAfter(
   facts: RecommendFacts,
   trials: TrialEvidence | null,
 ): Sizing {
-  const { sizing, provision, accepted } = facts
   const views = viewsIn(facts)
-  return sizingOf(
-    sizing.production,
-    provision,
-    accepted,
-    listedChanges({ proposals }),
-    (offer) => positionOnSize(offer, sharedEvidence(offer.name, trials), views),
-    (change) => clearanceOf([change], views),
-  )
+  const isPinned = ({ key }: ValueChange): boolean => trials?.pinnedKeys.includes(key) === true
+  return sizingOf(facts.sizing.production, withMeasuredSizes(facts, trials?.results), {
+    accepted: facts.accepted,
+    decided: listedChanges({ proposals }),
+    open: proposals.flatMap(({ name, fixes, decision }) => (decision === 'offered' ? { name, changes: fixes } : [])),
+    isMeasured: trials !== null && trials.results.race.trialCount > 0,
+    review: (offer) => positionOnSize(offer, sharedEvidence(offer.name, trials), views),
+    gate: (edits) => (edits.some(isPinned) ? { kind: 'refused', why: PINNED } : clearanceOf(edits, views)),
+  })
 }
 
 /** The last trials of all changes together that had this proposal, and a rehearsal that lacked time. */
@@ -127,7 +133,7 @@ function decided(
       (trials?.results.plan.engine === 'builtin' || findKnob(key)?.group !== 'zktune'))
   const views = viewsIn(facts)
   const ordered = PROPOSAL_SOURCES.flatMap((source) => all.filter((each) => each.source === source))
-    .map((proposal) => ({ ...proposal, fixes: proposal.fixes.filter(isRead) }))
+    .map((proposal) => withBoundedFiles({ ...proposal, fixes: proposal.fixes.filter(isRead) }, facts))
     .filter(({ fixes, remedy }) => fixes.length > 0 || remedy !== null)
     .map((proposal) => gated(proposal, views))
   const results: DecidedProposal[] = []
@@ -157,15 +163,22 @@ function withNeedsMet(proposal: DecidedProposal, all: readonly DecidedProposal[]
   return { ...proposal, decision: 'offered', reason: `${reason} ${together}` }
 }
 
-/** A change that was measured on top of another one replaces its values. */
+/** A change that was measured on top of another one replaces its values, and so does a size that starts from them. */
 function withoutReplaced(all: readonly DecidedProposal[]): readonly DecidedProposal[] {
   return all.flatMap((proposal) => {
     const later = all
-      .filter((each) => each.decision === 'applied' && buildsOn(each, proposal))
+      .filter((each) => each.decision === 'applied' && (buildsOn(each, proposal) || resizes(each, proposal)))
       .flatMap(({ fixes }) => fixes)
     const fixes = proposal.fixes.filter(({ key }) => !later.some((fix) => fix.key === key))
     return fixes.length === 0 && proposal.fixes.length > 0 ? [] : { ...proposal, fixes }
   })
+}
+
+/** The sizes start from the other changes. An offer of lint for the same lines has worse evidence than a calculation. */
+function resizes(later: Proposal, { source, decision, fixes }: DecidedProposal): boolean {
+  if (later.source !== 'calculation') return false
+  if (source !== 'lint') return decision === 'applied' && RESIZED_SOURCES.includes(source)
+  return decision === 'offered' && fixes.every(({ key }) => later.fixes.some((fix) => fix.key === key))
 }
 
 function buildsOn(later: Proposal, earlier: Proposal): boolean {
@@ -199,13 +212,13 @@ function conflictOf(
   pinnedKeys: readonly string[],
 ): string | null {
   if (source === 'fix' || source === 'pin') return null
-  if (fixes.some(({ key }) => pinnedKeys.includes(key))) return '--pin has set it'
-  // The sizes start from the edits of lint, and can only raise them.
-  const startsSizes = source === 'calculation' || source === 'lint'
+  if (fixes.some(({ key }) => pinnedKeys.includes(key))) return PINNED
+  const isResized = (each: Proposal): boolean =>
+    source === 'calculation'
+      ? each.source !== 'pin' && each.source !== 'target'
+      : source === 'lint' && each.source === 'calculation'
   const other = earlier
-    .flatMap((each) =>
-      each.decision === 'applied' && !(startsSizes && each.source === 'calculation') ? each.fixes : [],
-    )
+    .flatMap((each) => (each.decision === 'applied' && !isResized(each) ? each.fixes : []))
     .find((made) => fixes.some(({ key, to }) => key === made.key && to !== made.to))
   return other === undefined ? null : `the recommendation has ${other.key}=${other.to}`
 }

@@ -2,18 +2,16 @@
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { DeployedServer, Deployment } from '../../../config/deployment/deployment.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
-import { acceptedChanges, mustBeOffer, type Offer, type Stance } from '../../../config/deployment/offer.ts'
+import { acceptedChanges, mustBeOffer, type Stance } from '../../../config/deployment/offer.ts'
 import { ServerView } from '../../../config/deployment/server-view.ts'
 import { BUYS_TIME, HARD_LIMITS } from '../../../advice/sizing/hard-limits.ts'
-import type { OfferFacts } from '../../sizing/advice.ts'
-import { viewOf } from '../../sizing/provision-of.ts'
+import type { SizeQuestion } from '../../sizing/advice.ts'
 import { sizeReason } from '../../sizing/size-reason.ts'
 import type { Sizing } from '../../sizing/sizing.ts'
 import { fittingRemedies } from '../candidates/fitting-remedies.ts'
 import type { AppliedFix } from '../facts/fixed-start.ts'
 import { isLineOfZooCfg } from '../facts/proposed-fix.ts'
 import { messageSentence, releaseIn, type RecommendFacts, type Trouble } from '../facts/recommend-facts.ts'
-import { costlySettingParts } from './costly-settings.ts'
 import type { ProposalEvidence } from './doubt.ts'
 import { gated } from './lint/gated-proposal.ts'
 import { lintEditParts } from './lint/lint-proposals.ts'
@@ -21,8 +19,8 @@ import { positionOf } from './position.ts'
 import { offerParts, proposalOf, type Proposal, type ProposalParts } from './proposal.ts'
 import { remedyParts } from './row-proposals.ts'
 import { targetParts } from './target-proposal.ts'
-
-const PURGE = 'autopurge.purgeInterval'
+import { viewOf } from '../../../advice/sizing/provision-of.ts'
+import { PURGE_KEY } from '../../../advice/sizing/provision.ts'
 
 /** Without the sizes, which follow from the decision on the others. */
 export function propose(facts: RecommendFacts): readonly Proposal[] {
@@ -40,11 +38,7 @@ export function propose(facts: RecommendFacts): readonly Proposal[] {
     ),
   }))
   const targets = facts.targets?.map(targetParts) ?? []
-  const keysOf = ({ changes }: ProposalParts): readonly string[] => changes.map(({ key }) => key)
-  const costly = costlySettingParts(facts, [...remedies, ...incidentFixes].flatMap(keysOf))
-  // A calculated saving is better evidence than a finding.
-  const otherEdits = edits.filter((edit) => !keysOf(edit).some((key) => costly.flatMap(keysOf).includes(key)))
-  const all = [...targets, ...remedies, ...incidentFixes, ...costly, ...otherEdits, ...fixes]
+  const all = [...targets, ...remedies, ...incidentFixes, ...edits, ...fixes]
   return all.map((parts) => proposalOf(parts, server))
 }
 
@@ -67,7 +61,7 @@ export function whyNotForAll({ key }: AppliedFix, deployment: Deployment | null)
   return values.size > 1 ? 'your servers have different values; zktune lint shows the fix for each' : null
 }
 
-function sizeOfferParts(offer: Offer & OfferFacts): ProposalParts {
+function sizeOfferParts(offer: SizeQuestion): ProposalParts {
   const { gain, answer, losses, dismissal = null } = offer
   return {
     ...offerParts(offer, 'calculation'),
@@ -80,7 +74,7 @@ function sizeOfferParts(offer: Offer & OfferFacts): ProposalParts {
 
 /** Sizing asks for it, because an accepted size changes the later ones. */
 export function positionOnSize(
-  offer: Offer & OfferFacts,
+  offer: SizeQuestion,
   evidence: readonly ProposalEvidence[] = [],
   views: readonly ServerView[] = [],
 ): Stance {
@@ -89,11 +83,21 @@ export function positionOnSize(
 }
 
 export function sizeParts(sizing: Sizing): readonly ProposalParts[] {
-  const { sizes, changes, offers } = sizing
+  const { sizes, changes, offers, cures = [] } = sizing
   const accepted = acceptedChanges(offers)
   const needed = changes.filter(({ key, to }) => !accepted.some((each) => each.key === key && each.to === to))
   return [
     ...offers.map(sizeOfferParts),
+    ...cures
+      .filter(({ name }) => !offers.some((offer) => offer.name === name))
+      .map(({ name, changes: own, reason }): ProposalParts => ({
+        name,
+        source: 'calculation',
+        changes: own,
+        gain: reason.replace(/\.$/, ''),
+        basis: 'calculated',
+        isRequired: true,
+      })),
     ...needed.map((change): ProposalParts => {
       const why = sizes.find(({ key }) => key === change.key)?.why.replace(/\.$/, '')
       const gain = why === undefined ? 'calculated' : `calculated. ${why}`
@@ -137,7 +141,7 @@ function incidentFixParts(
   const sized = sizes.flatMap(({ changes }) => changes)
   // A fix raises a limit, or turns the purge on.
   const isSized = ({ key, to }: ValueChange): boolean =>
-    sized.some((each) => each.key === key && (key === PURGE || Number(each.to) >= Number(to)))
+    sized.some((each) => each.key === key && (key === PURGE_KEY || Number(each.to) >= Number(to)))
   const changes = trouble.changes.filter(
     (change) => (isLineOfZooCfg(change) || trouble.risk !== undefined) && !isSized(change),
   )
@@ -159,7 +163,7 @@ function incidentFixParts(
 }
 
 function priceOfFix({ key }: ValueChange): string {
-  if (key === PURGE) return 'A purge deletes older snapshots and logs.'
+  if (key === PURGE_KEY) return 'A purge deletes older snapshots and logs.'
   return ['ms', 'ticks'].includes(findKnob(key)?.unit ?? '')
     ? 'With a longer timeout, clients wait longer after a real failure.'
     : 'With a higher limit, a faulty client can do more harm.'

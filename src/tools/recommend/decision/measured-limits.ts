@@ -5,11 +5,11 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import { raisedConnectionLimit } from '../../../advice/sizing/connections.ts'
 import { INIT_MARGIN, initLimitMsFor } from '../../../advice/sizing/full-sync.ts'
 import type { RecoveryResult } from '../../../harness/measure/run/recovery.ts'
-import { viewOf } from '../../sizing/provision-of.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
 import { treeText } from '../facts/tree-size.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
 import { settingsOf, type WrittenSettings } from '../../../plan/steps/plan-settings.ts'
+import { viewOf } from '../../../advice/sizing/provision-of.ts'
 
 const TICK_DEFAULT_MS = defaultNumber('tickTime')
 /**

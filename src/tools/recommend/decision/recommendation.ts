@@ -42,9 +42,11 @@ export interface Recommendation extends Pick<
   readonly clusterNotes?: readonly string[]
   /** In the order of their precedence. */
   readonly proposals: readonly DecidedProposal[]
-  /** With all recommended changes, also those that wait for consent. Absent in a saved result of an earlier release. */
+  /** For the files as they are written. Up to release 0.10.0, a saved result has `outlookWithAccept` here, or nothing. */
   readonly outlook?: Outlook
-  /** The same for the changes in the files. */
+  /** After `--accept recommended`. Absent if no recommended change waits for it. */
+  readonly outlookWithAccept?: Outlook
+  /** The figures of `outlook` that are a promise. */
   readonly predictions?: readonly Prediction[]
   /** The largest saving first. Absent in a saved result of an earlier release. */
   readonly remedies?: readonly Remedy[]

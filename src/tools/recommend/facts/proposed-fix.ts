@@ -3,7 +3,7 @@ import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { DeployedServer } from '../../../config/deployment/deployment.ts'
 import type { Fix } from '../../../config/deployment/fix.ts'
 import { settingFix } from '../../../advice/rollout/setting-rollout.ts'
-import { viewOf } from '../../sizing/provision-of.ts'
+import { viewOf } from '../../../advice/sizing/provision-of.ts'
 
 /** One difference between the user's deployment and the recommended one. Secrets are hidden. */
 export interface ListedChange {

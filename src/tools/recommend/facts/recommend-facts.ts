@@ -16,6 +16,7 @@ import type { Incident } from '../../doctor/diagnosis.ts'
 import type { Sizing } from '../../sizing/sizing.ts'
 import type { AppliedFix } from './fixed-start.ts'
 import type { SecurityTarget } from './security-target.ts'
+import type { StatedSizes } from '../../../advice/sizing/provision-of.ts'
 
 export interface RecommendFacts {
   /** The command as typed, without --output and --resume. */
@@ -51,6 +52,8 @@ export interface RecommendFacts {
   readonly accepted: readonly string[]
   /** The resources of the servers today. */
   readonly provision: Provision
+  /** The flags behind `provision`. Absent: none. */
+  readonly stated?: StatedSizes
   /** With the accepted offers, because one size follows from another. */
   readonly sizing: Sizing
   /** Only with `--quick`, for new servers. */

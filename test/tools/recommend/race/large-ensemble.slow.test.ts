@@ -50,7 +50,9 @@ test('the answer opens with the spikes of snapshots, and not with a peak through
     LARGE,
   )
   expect(made.filter((line) => line.startsWith('snapCount='))).toHaveLength(1)
-  expect(screen).toMatch(/^Set initLimit[^:]*:[^:]*With all changes: p99 with snapshots [\d.]+ instead of \d+ ms/)
+  expect(screen).toMatch(
+    /^Set snapCount=\d+ and limit the log files, and set initLimit[^:]*: p99 with snapshots [\d.]+ instead of \d+ ms/,
+  )
   expect(screen).toMatch(/restart time/)
   expect(screen).toMatch(/initLimit=24 \(was 10\): At an assumed 20 MB\/s/)
   expect(recommendation.race.rows.find(({ candidate }) => candidate.name === 'no-worker-pools')?.pairs).toEqual([])
@@ -58,7 +60,7 @@ test('the answer opens with the spikes of snapshots, and not with a peak through
 
 test('snapshots that cause no spikes are judged by the bytes that they write', async () => {
   const { screen } = await raced([], { costsOf: costsWith(25) }, LARGE)
-  expect(screen).toMatch(/fewer-snapshots: By calculation, bytes written per day/)
+  expect(screen).toMatch(/fewer-snapshots bytes written per day -\d+ %\* optional/)
   expect(screen).not.toContain('Snapshots raise')
 })
 

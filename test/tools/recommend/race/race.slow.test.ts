@@ -40,7 +40,7 @@ describe('a value of the user', () => {
   test.each([1, 2, 3, 4, 5])('stays beside harmful ones if it is harmless, with seed %i', async (seed) => {
     const effects = { 'maxBatchSize=20': [0.3], 'snapCount=5000': [0.4] } as const
     const { made } = await raced([...Object.keys(effects), ...HARMLESS], { effects, noise: 0.04, seed })
-    expect(made).toEqual(['remove maxBatchSize', 'remove snapCount'])
+    expect(made).toEqual(['remove maxBatchSize', 'remove snapCount', 'txnLogSizeLimitInKb=131072'])
   })
 
   test('gets its row after few trials if it is harmless', async () => {
@@ -80,7 +80,9 @@ describe('a value of the user', () => {
   test('that no trial reaches is calculated, and gets no pairs', async () => {
     const { json, screen, page } = await raced(['snapCount=3000000', 'preAllocSize=131072'], {})
     expect(json.trials).toBe(2)
-    expect(screen).toMatch(/^No change was tried.* remove snapCount=3000000 calculated not recommended/)
+    expect(screen).toMatch(
+      /^Set txnLogSizeLimitInKb=262144 .*No change was tried.* remove snapCount=3000000 calculated not recommended/,
+    )
     expect(page).toContain('a snapshot needs at least 1,500,000 writes, which no trial reaches')
   })
 
@@ -146,7 +148,7 @@ test('a repair gets its cost, and all other trials have it', async () => {
     },
   })
   expect(screen).toMatch(
-    /remove forceSync=no \+200 % -20 % needs --accept .* With the changes, on the test servers: 10,000 ops\/s/,
+    /remove forceSync=no \+200 % -20 % needs --accept .* today with --accept -+ throughput 12,500 ops\/s 10,000 ops\/s/,
   )
   expect([made, json.predictions, new Set(unsynced)]).toEqual([[], [], new Set(['50000'])])
 })
@@ -303,13 +305,17 @@ describe('the confirmation', () => {
       { effects },
       { budget: '50' },
     )
-    expect(made).toHaveLength(2)
+    expect(made).toEqual(['remove maxBatchSize', 'remove snapCount', 'txnLogSizeLimitInKb=131072'])
     expect(screen).toMatch(/globalOutstandingLimit=2000 \w+ \w+ not recommended/)
   })
 
   test('of two large gains fits a small budget', async () => {
     const effects = { 'maxBatchSize=20': [0.4], 'snapCount=5000': [0.4] } as const
-    expect((await raced(Object.keys(effects), { effects, noise: 0.02 }, { budget: '35' })).made).toHaveLength(2)
+    expect((await raced(Object.keys(effects), { effects, noise: 0.02 }, { budget: '35' })).made).toEqual([
+      'remove maxBatchSize',
+      'remove snapCount',
+      'txnLogSizeLimitInKb=131072',
+    ])
   })
 
   test('gives the figure of the row', async () => {

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { adviceHeadline } from '../../../report/recommend/advice-headline.ts'
 import { RealDisk } from '../../../../src/base/io/real-disk.ts'
 import type { LatencyCause } from '../../../../src/config/production/latency/cause.ts'
 import { stated } from '../../../../src/config/production/production.ts'
@@ -13,7 +14,6 @@ import { taskOf, withCandidates } from '../../../../src/library/recommend/search
 import { markdownText } from '../../../../src/report/document/markdown.ts'
 import { savedRecommendationDocument } from '../../../../src/report/recommend/recommendation-document.ts'
 import { openRehearsal } from '../../../../src/report/recommend/rollout-section.ts'
-import { headlineOf, shownOutlook } from '../../../../src/report/recommend/screen/headline.ts'
 import { confirmedNotes } from '../../../../src/report/recommend/interim-notes.ts'
 import { publishedTrials } from '../../../../src/report/recommend/published/publish.ts'
 import { restoredTrials } from '../../../../src/report/recommend/published/restore.ts'
@@ -35,6 +35,7 @@ import { gcLogOf } from '../../production/latency/timed-ensemble.ts'
 import { plannedChange } from '../candidates/planned-change.ts'
 import { slowInputs } from '../known/slow-inputs.ts'
 import { recommended, screenText } from '../recommended.ts'
+import { shownOutlook } from '../../../../src/report/recommend/screen/advised-changes.ts'
 
 type Inputs = ReturnType<typeof slowInputs>
 /** The stages of a write on the test servers, in milliseconds. A read of 0 has no figure. */
@@ -221,7 +222,10 @@ describe('the return from a low snapCount', () => {
 
   test('goes into the files at a small cost', async () => {
     const others: Run['others'] = (has) => costs(has('snapCount') ? 4_300 : 4_000, 0)
-    expect((await measured(endless(), () => ({}), [], { others })).edits).toEqual(['snapCount=null'])
+    expect((await measured(endless(), () => ({}), [], { others })).edits).toEqual([
+      'snapCount=null',
+      'txnLogSizeLimitInKb=131072',
+    ])
   })
 
   test.each([
@@ -240,7 +244,7 @@ describe('the return from a low snapCount', () => {
     const own = withRows(found.proposals, { ...found, race }, { server: null, findings: [] }).filter(
       ({ name }) => name === 'fewer-snapshots',
     )
-    expect(own.flatMap(({ fixes }) => fixes.map(({ key, to }) => `${key}=${to}`))).toEqual([edit])
+    expect(own.flatMap(({ fixes: [fix] }) => `${fix?.key}=${fix?.to}`)).toEqual([edit])
   })
 
   test('leaves the list of remedies if its rehearsal fails', async () => {
@@ -351,7 +355,7 @@ describe('the trials of remedies', () => {
       predictionOf({ metric: USED_CAPACITY, before, after: before / 2 }),
       predictionOf({ metric: 'disk.writtenPerDay', before: 8e9, after: 1e9 }),
     ]
-    expect(headlineOf({ ...found, outlook: { ...shownOutlook(found), figures } })).toMatch(expected)
+    expect(adviceHeadline({ ...found, outlook: { ...shownOutlook(found), figures } })).toMatch(expected)
   })
 
   test('predict only the latency whose gain they confirm', async () => {

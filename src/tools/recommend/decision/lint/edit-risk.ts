@@ -13,6 +13,9 @@ import { javaLong } from '../../../../config/zoocfg/java-number.ts'
 import { isMemberKey } from '../../../../config/zoocfg/members.ts'
 import { hiddenCostOf } from '../../candidates/consent.ts'
 import { removesRetiredLine } from '../../facts/retired-lines.ts'
+import { FILE_LIMIT_KEY } from '../../../../advice/sizing/provision.ts'
+import { SMALLER_LOG_FILES } from '../../../sizing/cures.ts'
+import { usedNumber } from '../../../../config/deployment/used-number.ts'
 
 type EditRisk =
   /** The servers behave as before, or get what sizing would give them without a question. */
@@ -52,6 +55,8 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   const knob = findKnob(key)
   const fallback = view.defaultOf(key)?.toString()
   if (knob === null || ignoredBy(key, view.release) !== null || (from ?? fallback) === (to ?? fallback)) return NONE
+  const used = from === null || knob.isRaisedToMin !== true ? null : usedNumber(key, from)
+  if (used?.kind === 'minimum' && String(used.value) === (to ?? fallback)) return NONE
   // Apache uses the default in place of such a malformed number.
   if (
     knob.onInvalid !== 'refuse' &&
@@ -67,6 +72,8 @@ export function riskOf(change: ValueChange, view: ServerView): EditRisk {
   if (key === '4lw.commands.whitelist' && addsOnlyProbes(change, view)) return CONSENT
   if (removesRetiredLine(change))
     return isWrittenByZktune(key, view) ? NONE : { kind: 'consent', price: 'less throughput at full load' }
+  if (key === FILE_LIMIT_KEY && from === null)
+    return isWrittenByZktune('snapCount', view) ? NONE : { kind: 'consent', price: SMALLER_LOG_FILES.cost }
   if (FILE_SIZES.includes(key) || (to === null && knob.search?.tier === 'usual')) {
     const hidden = hiddenCostOf(change)
     return hidden === null ? CONSENT : { kind: 'question', question: `The cost: ${hidden.cost}. ${hidden.question}` }

@@ -6,12 +6,12 @@ import { isSameLatency } from '../../../../config/production/latency/breakdown.t
 import { factsFrom, stated, type Facts } from '../../../../config/production/production.ts'
 import type { FactChange } from '../../../../config/production/record-diff.ts'
 import { diskDemand, liveHeapPerServer, transactionBytesIn, treeIn } from '../../../../advice/sizing/demand.ts'
-import { snapshotBytesOf } from '../../../../advice/sizing/full-sync.ts'
 import type { Provision } from '../../../../advice/sizing/provision.ts'
 import { IN_SERVER } from '../../../../harness/measure/result/metric.ts'
 import { isInServer } from '../../trials/metric-effect.ts'
 import type { Remedy } from '../remedy.ts'
 import { isUnclearLatency, predictionOf, type Prediction } from './prediction.ts'
+import { snapshotBytesOf } from '../../../../advice/sizing/snapshot-model.ts'
 
 export interface AdviceCheck {
   /** About the settings. `incomplete`: none is missing, but some settings or servers could not be checked. */

@@ -1,8 +1,6 @@
 /** Today beside one recommended configuration. The headline, the table and the predictions all take their figures from here. */
-import { diskDemand } from '../../../../advice/sizing/demand.ts'
-import type { Provision } from '../../../../advice/sizing/provision.ts'
+import { type Provision, HEAP_KEY } from '../../../../advice/sizing/provision.ts'
 import { metricName } from '../../../../harness/measure/result/metric.ts'
-import { isDiskUseKnown } from '../../../sizing/size-evidence.ts'
 import type { Sizing } from '../../../sizing/sizing.ts'
 import { isForSpeed } from '../../candidates/candidate.ts'
 import { isDeadLine, plainChange, type ListedChange } from '../../facts/proposed-fix.ts'
@@ -23,6 +21,9 @@ import { COST_METRICS, costFigures } from './cost-figures.ts'
 import { predictionOf, sourcesOfSize, unitOf, untestedFigure, type Outlook, type Prediction } from './prediction.ts'
 import { lacksRepair, raceFigures } from './race-outlook.ts'
 import { speedFigures } from './speed-figures.ts'
+import { isDiskUseKnown } from '../../../../advice/sizing/size-evidence.ts'
+import { predict } from '../../../../advice/sizing/prediction.ts'
+import { MEMORY_KEY } from '../../../../config/deployment/limit-edits.ts'
 
 /** These are shown also without a difference. */
 const USUAL = ['heap.live', 'disk.writtenPerDay', 'disk.space', 'wait.crash', 'wait.hang', 'restart.withData']
@@ -37,12 +38,10 @@ export function outlookOf(recommendation: Recommendation, today: Provision | nul
   if (!hasConfiguration(recommendation)) return { changes: [], sizes: [], figures: [] }
   const { sizing } = recommendation
   const changes = listedChanges(recommendation).map(plainChange)
-  const changedTo = (key: string): string | null => changes.find((change) => change.key === key)?.to ?? null
-  const memory = changedTo('container.memoryMiB')
-  const sharedHeap = memory !== null && today?.heapShare ? Math.floor(today.heapShare * Number(memory)) : null
   const sizes = (sizing?.sizes ?? []).map(({ key, today: own, calculated, verdict, isLowerBound = false }) => {
-    const to = changedTo(key) ?? (key === 'jvm.heapMiB' ? sharedHeap : null)
-    const size = { key, today: own, verdict, isLowerBound, recommended: to === null ? (own ?? calculated) : Number(to) }
+    const isChanged = changes.some((change) => change.key === key || (key === HEAP_KEY && change.key === MEMORY_KEY))
+    const recommended = (isChanged ? sizing?.recommended.values[key] : own) ?? calculated
+    const size = { key, today: own, verdict, isLowerBound, recommended }
     return { ...size, sources: sourcesOfSize(size) }
   })
   const all = [
@@ -100,8 +99,9 @@ function mayChangeSpeed(change: ListedChange): boolean {
 /** A figure that rests on a guess is no promise. */
 function calculatedFigures({ production, recommended }: Sizing, today: Provision): readonly Prediction[] {
   if (!isDiskUseKnown(production) || !today.hasFiles) return []
-  const before = diskDemand(production, today)
-  const after = diskDemand(production, recommended)
+  const { measured } = recommended
+  const before = predict(production, { ...today, ...(measured && { measured }) }).disk
+  const after = predict(production, recommended).disk
   const [kept = null, keptAfter = null] = [before, after].map(
     (each) => each.kept && each.kept.logsBytes + each.kept.snapshotsBytes,
   )

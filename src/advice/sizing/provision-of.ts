@@ -1,17 +1,15 @@
 /** The resources of the servers, from the user's flags, files and the record of production, in that order. */
 import { Secret } from '../../base/kernel/secret.ts'
 import { GIB, MIB } from '../../base/kernel/units.ts'
-import { limitsLogSize } from '../../config/catalogue/known-since.ts'
-import { releaseOfVersion, type Release } from '../../config/catalogue/release.ts'
+import { type Release, exactRelease, RELEASE_ASSUMED } from '../../config/catalogue/release.ts'
 import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
 import { forcedHeapShare } from '../../config/deployment/pod-owner.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { ALL_KNOWN } from '../../config/catalogue/knowledge.ts'
-import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import type { Facts } from '../../config/production/production.ts'
-import { sharesMachine } from '../../advice/rollout/own-places.ts'
-import { LOG_VOLUME_KEY, SIZED_SETTINGS, VOLUME_KEY } from '../../advice/sizing/provision.ts'
-import type { Provision, SizedKey, SizedSetting } from '../../advice/sizing/provision.ts'
+import { sharesMachine } from '../rollout/own-places.ts'
+import { LOG_VOLUME_KEY, SIZED_SETTINGS, VOLUME_KEY, usesWatchBitmaps, usedValue, PURGE_KEY } from './provision.ts'
+import type { Provision, SizedKey, SizedSetting } from './provision.ts'
 
 /** Null: the flag is not given. */
 export interface StatedSizes {
@@ -41,7 +39,7 @@ const NEW_SERVER: DeployedServer = {
 
 /** The smallest limit counts if the servers differ. */
 export function provisionOf(
-  deployment: Deployment | null,
+  deployment: Pick<Deployment, 'servers'> | null,
   production: Facts,
   stated = NOTHING_STATED,
   statedRelease: Release | null = null,
@@ -63,12 +61,12 @@ export function provisionOf(
   const logVolume = volumeOf(view, 'dataLogDir')
   const hasLogVolume = stated.volumeBytes === null && logVolume !== undefined && logVolume !== dataVolume
   const collector = view.jvm?.collector
-  const settings = Object.fromEntries(SIZED_SETTINGS.map((key) => [key, smallestSetting(views, key)]))
-  const release = statedRelease ?? releaseOfVersion(production.release?.value ?? null) ?? view.files.release ?? null
-  return {
+  const release = statedRelease ?? exactRelease(production.release?.value ?? null) ?? view.files.release
+  const settings = Object.fromEntries(SIZED_SETTINGS.map((key) => [key, smallestSetting(views, key, release)]))
+  const provision: Provision = {
     values: {
       ...(settings as Record<SizedSetting, number | null>),
-      ...(limitsLogSize(release) ? {} : { snapSizeLimitInKb: -1 }),
+      ...(view.files.made?.isInHbaseJvm === true && { [PURGE_KEY]: 0 }),
       size: members?.voters ?? stated.voters ?? production.voters?.value ?? null,
       observers: members?.observers ?? production.observers?.value ?? null,
       'jvm.heapMiB': heapBytes === null ? null : Math.round(heapBytes / MIB),
@@ -78,6 +76,7 @@ export function provisionOf(
       [VOLUME_KEY]: gibibytesOf(stated.volumeBytes ?? dataVolume?.sizeBytes),
       [LOG_VOLUME_KEY]: hasLogVolume ? gibibytesOf(logVolume.sizeBytes) : null,
     },
+    ...(release && { release }),
     highest: highestOf(deployment),
     ownKeys: deployment === null ? [] : SIZED_SETTINGS.filter((key) => isOwn(view, key)),
     hasFiles: deployment !== null,
@@ -85,18 +84,22 @@ export function provisionOf(
     heapShare,
     hasLogVolume,
     usesZgc: collector?.kind === 'known' ? collector.name === 'Z' : production.collector?.value === 'ZGC',
-    hasWatchBitmaps: view.written('watchManagerName')?.trim().endsWith('WatchManagerOptimized') === true,
+    hasWatchBitmaps: usesWatchBitmaps(view.written('watchManagerName'), release),
     leaderServes: view.written('leaderServes')?.trim() !== 'no',
     hasQuorumGroups: view.family('group.').length > 0,
     ...(view.whyListUnknown === null &&
       view.voters.some((line) => sharesMachine(line, view.voters)) && { sharesMachine: true }),
+    ...(view.files.made?.isInHbaseJvm === true && { isInHbase: true }),
     tolerate: stated.tolerate,
   }
+  if (production.liveHeapBytes === undefined) return provision
+  const { usesZgc, hasWatchBitmaps, values } = provision
+  return { ...provision, observedWith: { usesZgc, hasWatchBitmaps, commitLogCount: values.commitLogCount } }
 }
 
-function highestOf(deployment: Deployment | null): Provision['highest'] {
+function highestOf(deployment: Pick<Deployment, 'servers'> | null): Provision['highest'] {
   if (deployment === null || deployment.servers.length === 1) return {}
-  const each = deployment.servers.map((server) => provisionOf({ ...deployment, servers: [server] }, {}).values)
+  const each = deployment.servers.map((server) => provisionOf({ servers: [server] }, {}).values)
   const highest: Partial<Record<SizedKey, number>> = {}
   for (const key of Object.keys(each[0] ?? {}) as SizedKey[]) {
     const known = each.flatMap((values) => values[key] ?? [])
@@ -107,7 +110,7 @@ function highestOf(deployment: Deployment | null): Provision['highest'] {
 }
 
 export function viewOf(server: DeployedServer): ServerView {
-  return new ServerView(server, server.release ?? RELEASE_DEFAULT)
+  return new ServerView(server, server.release ?? RELEASE_ASSUMED)
 }
 
 /** @returns null if the files do not tell them */
@@ -137,18 +140,13 @@ export function serverCountIn(deployment: Deployment | null): number | null {
 }
 
 /** Unknown if it is unknown for the first server. For a limit of connections, 0 is the highest value. */
-function smallestSetting(views: readonly ServerView[], key: SizedSetting): number | null {
-  const [first = null, ...others] = views.map((view) => settingOf(view, key))
+function smallestSetting(views: readonly ServerView[], key: SizedSetting, release: Release | undefined): number | null {
+  const [first = null, ...others] = views.map((view) =>
+    view.setting(key).kind === 'unknown' ? null : usedValue(key, view.written(key), release),
+  )
   if (first === null) return null
   const limits = [first, ...others].filter((value) => value !== 0 || !key.endsWith('Cnxns'))
   return smallest(limits) ?? 0
-}
-
-function settingOf(view: ServerView, key: SizedSetting): number | null {
-  const { kind } = view.setting(key)
-  // From 3.10 on, the purge interval can have a unit.
-  const isNumber = /^\s*(-?\d+|0x[\da-f]+)\s*$/i.test(view.written(key) ?? '0')
-  return kind === 'unknown' || !isNumber ? null : view.number(key)
 }
 
 function isOwn(view: ServerView, key: SizedSetting): boolean {

@@ -1,8 +1,8 @@
 /** How well the record of production supports a size. */
 import { clientCount } from '../../config/production/derived-figures.ts'
-import type { Fact, FigureName, Production } from '../../config/production/production.ts'
-import { dailyRateName } from '../../advice/sizing/demand.ts'
-import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from '../../advice/sizing/provision.ts'
+import type { Fact, FigureName, Production, Facts } from '../../config/production/production.ts'
+import { dailyRateName } from './demand.ts'
+import { LOG_VOLUME_KEY, VOLUME_KEY, type SizedKey } from './provision.ts'
 
 export interface SizeEvidence {
   /**
@@ -69,7 +69,13 @@ function isBrief(fact: Fact | undefined): boolean {
 }
 
 /** A user who states the size of a value also states that of a write. */
+export function isWriteSizeKnown({ transactionBytes, dataBytes, snapshotBytes, znodes }: Facts): boolean {
+  const isStated = dataBytes?.basis === 'stated' || (znodes !== undefined && snapshotBytes?.basis === 'stated')
+  return transactionBytes !== undefined || isStated
+}
+
 export function isDiskUseKnown(production: Production): boolean {
-  const isStated = production.dataBytes?.basis === 'stated'
-  return evidenceOf(VOLUME_KEY, production).lacks.every((name) => name === 'transactionBytes' && isStated)
+  return evidenceOf(VOLUME_KEY, production).lacks.every(
+    (name) => name === 'transactionBytes' && isWriteSizeKnown(production),
+  )
 }

@@ -1,0 +1,56 @@
+/** `--accept` takes the names of a measured run also without trials. Such a change is written at the user's request. */
+import { gather } from '../../base/kernel/problems.ts'
+import { SEARCH_KNOBS } from '../../config/catalogue/catalogue.ts'
+import { ALL_RECOMMENDED } from '../../config/deployment/offer.ts'
+import { ServerView } from '../../config/deployment/server-view.ts'
+import type { RunPlan } from '../../plan/model/plan.ts'
+import { candidateOf, returnName, type Candidate } from '../../tools/recommend/candidates/candidate.ts'
+import { withCostsOfEdits } from '../../tools/recommend/candidates/consent.ts'
+import { fittingChanges } from '../../tools/recommend/candidates/fitting-changes.ts'
+import { whyOfEdit } from '../../tools/recommend/candidates/own-values.ts'
+import { proposalOf, type Proposal } from '../../tools/recommend/decision/proposal.ts'
+import { withoutDefaultLines } from '../../tools/recommend/facts/default-values.ts'
+import { releaseIn, type RecommendFacts } from '../../tools/recommend/facts/recommend-facts.ts'
+import { readPlan } from '../plan/planner.ts'
+
+const UNMEASURED = 'Its gain is not measured.'
+
+/** @param taken the names of the other proposals and offers */
+export function acceptedWithoutTrials(facts: RecommendFacts, taken: readonly string[]): readonly Proposal[] {
+  const { accepted, server } = facts
+  const names = accepted.filter((name) => name !== ALL_RECOMMENDED && !taken.includes(name))
+  if (server === null || names.length === 0) return []
+  return [...knownChanges(facts), ...returnsToDefault(new ServerView(server, releaseIn(facts)))]
+    .filter(
+      (candidate, _, all) =>
+        names.includes(candidate.name) && candidate === all.find(({ name }) => name === candidate.name),
+    )
+    .map(({ name, changes, why, cost, question, losses }) => {
+      const gain = `${why} ${UNMEASURED}${cost === null ? '' : ` The cost: ${cost}.`}`.trim()
+      return proposalOf(
+        { name, source: 'known', changes, gain, basis: 'calculated', price: { question, losses } },
+        server,
+      )
+    })
+}
+
+function knownChanges(facts: RecommendFacts): readonly Candidate[] {
+  const { startFile, production, server } = facts
+  const planOn = (engine: string): RunPlan | null =>
+    gather([], () => readPlan({ engine, production, ...(startFile && { config: startFile }) }))
+  const plan = planOn('apache') ?? planOn('builtin')
+  if (plan === null) return []
+  // No trial runs, so no machine limits the values.
+  const host = { cores: Infinity, memoryBytes: Infinity }
+  const syncMs = production?.syncMs?.value ?? 0
+  return fittingChanges(plan, { release: releaseIn(facts), server, knobs: null, pinned: [], syncMs, host })
+}
+
+function returnsToDefault(view: ServerView): readonly Candidate[] {
+  return SEARCH_KNOBS.flatMap(({ key }) => {
+    const change = { key, from: view.written(key), to: null }
+    if (change.from === null) return []
+    const changes = withoutDefaultLines([change], (each) => view.written(each))
+    return withCostsOfEdits(candidateOf({ name: returnName(key), source: 'own', why: whyOfEdit(change), changes }))
+  })
+}

@@ -1,0 +1,93 @@
+/** The changes that the files need or should get, and that wait for `--accept`. Their sizes stand apart from those of the written files. */
+import { ACCEPT_FLAG, ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
+import { awaitingConsent, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
+import { isMeasured, type Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
+import type { AwaitedCures, Shortage } from '../../../tools/sizing/shortages.ts'
+import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
+import { list, paragraph, type Document } from '../../document/document.ts'
+import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
+import { awaitedShortages } from '../sizing/sizing-answer.ts'
+import { SERVER_GROUPS } from '../source-labels.ts'
+import { advisedOutlook, byWorstFinding, shownOutlook } from './advised-changes.ts'
+import { editItem } from './edit-item.ts'
+import { outlookTable } from './outlook-table.ts'
+
+/** The user must decide on these, so a crowded screen keeps the first reasons. */
+const ALWAYS_EXPLAINED = 1
+
+export const WAITING_TITLE = `Not written without ${ACCEPT_FLAG}`
+
+/** The cures of a shortage, and then the other recommended changes. */
+export function waitingProposals(recommendation: Recommendation): readonly DecidedProposal[] {
+  const names = awaitedShortages(recommendation.sizing).flatMap(({ awaited }) => awaited.names)
+  const cures = names.flatMap((name) =>
+    recommendation.proposals.filter((each) => each.name === name && each.decision === 'offered'),
+  )
+  return [...new Set([...cures, ...awaitingConsent(recommendation).toSorted(byWorstFinding)])]
+}
+
+/** The value of `--accept` that writes all of them; null: none waits. */
+export function waitingNames(recommendation: Recommendation): string | null {
+  const waiting = waitingProposals(recommendation)
+  const asked = waiting.filter(({ position }) => position !== 'recommended').map(({ name }) => name)
+  return [...(asked.length < waiting.length ? [ALL_RECOMMENDED] : []), ...asked].join(',') || null
+}
+
+/** @param most the number of changes that get their reason; @param elsewhere the names of changes that have a section of their own */
+export function waitingList(
+  recommendation: Recommendation,
+  changed: RecommendedDeployment | null,
+  most = Infinity,
+  elsewhere: readonly string[] = [],
+): Document {
+  const { remedies = [], targets = [] } = recommendation
+  const others = [...elsewhere, ...[...remedies, ...targets].map(({ name }) => name)]
+  const items = waitingProposals(recommendation)
+    .filter(({ name }) => !others.includes(name))
+    .map((proposal, index) =>
+      editItem(proposal, changed, {
+        label: 'lines',
+        detail: index < Math.max(most, ALWAYS_EXPLAINED) || proposal.position !== 'recommended' ? 'reason' : 'label',
+      }),
+    )
+  return list(items, 2)
+}
+
+/** The sizes and figures that differ from those of the written files. */
+export function waitingEffects(recommendation: Recommendation): Document {
+  const shortages = awaitedShortages(recommendation.sizing)
+  if (shortages.length > 0) return shortages.map((shortage) => paragraph(curedText(shortage, recommendation)))
+  const written = shownOutlook(recommendation)
+  const { changes, sizes, figures } = advisedOutlook(recommendation)
+  const differing = {
+    changes,
+    sizes: sizes.filter(
+      ({ key, recommended }) => written.sizes.find((size) => size.key === key)?.recommended !== recommended,
+    ),
+    figures: figures.filter(
+      ({ metric, promised, effect }) =>
+        (effect === 'better' || effect === 'worse') &&
+        written.figures.find((figure) => figure.metric === metric)?.promised !== promised,
+    ),
+  }
+  return outlookTable(
+    differing,
+    'all',
+    isMeasured(recommendation) ? recommendation : null,
+    SERVER_GROUPS,
+    `with ${ACCEPT_FLAG}`,
+  )
+}
+
+function curedText(
+  { key, awaited }: Shortage & { readonly awaited: AwaitedCures },
+  { sizing }: Recommendation,
+): string {
+  const [written, cured] = [sizing?.sizes ?? [], awaited.sizes].map((sizes) => sizes.find((size) => size.key === key))
+  const today = sizing?.sizes.find((size) => size.key === key)?.today ?? null
+  const result =
+    today !== null && cured?.verdict !== 'too-small'
+      ? `your ${sizeName(key)} of ${sizeValue(key, today)} is enough`
+      : `the ${sizeName(key)} needs ${sizeValue(key, cured?.calculated ?? null)}`
+  return `With ${ACCEPT_FLAG} ${awaited.names.join(',')}, ${result}. Otherwise it needs ${sizeValue(key, written?.calculated ?? null)}.`
+}

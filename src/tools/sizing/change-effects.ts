@@ -1,0 +1,65 @@
+/** The effects of a change, as the difference between two predictions. */
+import { catchUpHeapBytes } from '../../advice/sizing/catch-up.ts'
+import type { ResourcePrediction } from '../../advice/sizing/prediction.ts'
+import { PURGE_KEY, FILE_LIMIT_KEY } from '../../advice/sizing/provision.ts'
+import { durationText } from '../../base/kernel/duration-text.ts'
+import { insteadOf, sizeText } from '../../base/text/numbers.ts'
+import type { CalculatedSize } from './advice.ts'
+import { type Cure, SMALLER_LOG_FILES, FILE_LIMIT_NOTE } from './cures.ts'
+import { sizeName, sizeValue } from './size-text.ts'
+
+/** One configuration, with its limits resized. */
+export interface Outcome {
+  readonly sizes: readonly CalculatedSize[]
+  readonly prediction: ResourcePrediction
+}
+
+/** A smaller difference is within the error of the calculation. */
+const NOTED_RATIO = 1.3
+const NOTED_REPLAY_MS = 500
+
+/** Such as `heap 1 GiB instead of 25 GiB`. @param except the keys that another sentence covers */
+export function sizeClauses(before: Outcome, after: Outcome, except: readonly string[] = []): readonly string[] {
+  return before.sizes.flatMap(({ key, calculated }) => {
+    const next = after.sizes.find((size) => size.key === key)?.calculated ?? null
+    if (except.includes(key) || calculated === null || next === null || next === calculated) return []
+    return `${sizeName(key)} ${sizeValue(key, next)} instead of ${sizeValue(key, calculated)}`
+  })
+}
+
+export function needsText(clauses: readonly string[]): string {
+  return clauses.length === 0 ? '' : `Each server then needs: ${clauses.join('; ')}.`
+}
+
+/** Why a cure helps, by how much, and its cost. @param except the sizes that another sentence covers */
+export function cureText(
+  { name, why, cost, changes }: Cure,
+  before: Outcome,
+  after: Outcome,
+  except: readonly string[] = [],
+): string {
+  const { disk, recovery } = before.prediction
+  const next = after.prediction
+  const [peakBytes = 0, nextPeakBytes = 0] = [recovery, next.recovery].map(({ catchUp }) => catchUpHeapBytes(catchUp))
+  const addedMs = next.recovery.longestReplayMs - recovery.longestReplayMs
+  const replay =
+    addedMs >= NOTED_REPLAY_MS
+      ? `, so a restart takes up to ${durationText(addedMs, 1)} longer at an assumed speed`
+      : ''
+  return [
+    why,
+    differ(disk.dailyBytes, next.disk.dailyBytes) &&
+      `With this change, a server writes ${insteadOf(sizeText(next.disk.dailyBytes), sizeText(disk.dailyBytes))} a day.`,
+    peakBytes > NOTED_RATIO * nextPeakBytes &&
+      `A catch-up then takes at most ${insteadOf(sizeText(nextPeakBytes), sizeText(peakBytes))} of heap.`,
+    needsText(sizeClauses(before, after, [PURGE_KEY, ...except])),
+    `The cost: ${cost}${replay}.`,
+    name !== SMALLER_LOG_FILES.name && changes.some(({ key }) => key === FILE_LIMIT_KEY) && FILE_LIMIT_NOTE,
+  ]
+    .filter((sentence) => sentence !== false && sentence !== '')
+    .join(' ')
+}
+
+function differ(one: number, other: number): boolean {
+  return Math.max(one, other) > NOTED_RATIO * Math.min(one, other)
+}

@@ -1,0 +1,156 @@
+/** Chooses the cures that are written, and those that are offered. */
+import { settingIn } from '../../advice/sizing/provision.ts'
+import { defaultNumber } from '../../config/catalogue/catalogue.ts'
+import type { ValueChange } from '../../config/deployment/fix.ts'
+import type { Offer } from '../../config/deployment/offer.ts'
+import { LARGE_SNAPSHOT_BYTES } from '../../plan/model/planned-cycle.ts'
+import type { SizingState } from './advice.ts'
+import {
+  cheapestCures,
+  isLacking,
+  isWorthwhileCure,
+  overlap,
+  resourceKeysOf,
+  stateWith,
+  type ResourceKey,
+} from './cure-search.ts'
+import { curesFor, FEWER_SNAPSHOTS, logFileCure, type Cure } from './cures.ts'
+import type { ConsentRules } from './size-consent.ts'
+import { purgeLabel } from './size-text.ts'
+
+export interface CureChoice {
+  /** Accepted, or free of a question. */
+  readonly written: readonly Cure[]
+  /** Also the accepted ones. */
+  readonly offered: readonly Cure[]
+  /** For each lacking resource, the cures of the cheapest set that still need `--accept`. */
+  readonly awaited: ReadonlyMap<ResourceKey, readonly Cure[]>
+}
+
+/** The proposals of `recommend` that do not come from a calculated size. */
+export interface OtherProposals {
+  /** The edits in the files. */
+  readonly decided: readonly ValueChange[]
+  /** They wait for `--accept`. One with the name of a cure takes its place, because trials have chosen its values. */
+  readonly open: readonly Pick<Cure, 'name' | 'changes'>[]
+  /** Trials have judged the pace of the snapshots. */
+  readonly isMeasured: boolean
+}
+
+/** With snapshots this rare, a higher `snapCount` saves too little to mention. */
+const RARE_MS = 15 * 60_000
+const SAVING_LEAST_SHARE = 0.25
+const PURGE_RANK = 2
+
+/** @param purge the open offer of an earlier purge; undefined: there is none */
+export function chooseCures(
+  state: SizingState,
+  purge: Offer | undefined,
+  others: OtherProposals,
+  rules: ConsentRules,
+): CureChoice {
+  const cures = curesFor(state)
+    .map((options) => possible(options, state, others, rules))
+    .filter((options) => options.length > 0)
+  const forLog = (now: SizingState): readonly Cure[] => {
+    const cure = logFileCure(now)
+    const isRepeated = cure?.question !== undefined && others.open.some((each) => overlap(each, cure))
+    return cure === null || isRepeated ? [] : gated(cure, rules)
+  }
+  const isAccepted = ({ name }: Cure): boolean =>
+    rules.accepted.includes(name) && !others.open.some((each) => each.name === name)
+  const isWritten = (cure: Cure): boolean => cure.question === undefined || isAccepted(cure)
+  const search = (now: SizingState, made: readonly Cure[]): ReadonlyMap<ResourceKey, readonly Cure[]> => {
+    const log = forLog(now)
+    const bounded = stateWith(log.filter(isWritten), now)
+    const left = [...(purge ? [[purgeCure(purge)]] : []), log.filter((cure) => !isWritten(cure)), ...cures].map(
+      (options) => options.filter((cure) => !made.some((each) => overlap(each, cure))),
+    )
+    const lacking = resourceKeysOf(now.provision).filter((key) => isLacking(key, bounded))
+    return new Map(lacking.map((key) => [key, cheapestCures(key, left, bounded)]))
+  }
+
+  // An accepted cure has the values with which it was offered.
+  const first = [...search(state, []).values()].flat()
+  const preferred = cures.flatMap((options) => options.find((cure) => first.includes(cure)) ?? options.slice(0, 1))
+  const accepted = withoutOverlaps(preferred.filter(isAccepted))
+  const afterAccepted = stateWith(accepted, state)
+  const sets = search(afterAccepted, accepted)
+  const needed = [...sets.values()].flat()
+  const left = preferred
+    .map((cure) => needed.find(({ name }) => name === cure.name) ?? cure)
+    .filter((cure) => !accepted.some((each) => overlap(each, cure)))
+  const wantedAfter = (now: SizingState): readonly Cure[] => {
+    const bounded = stateWith(forLog(now).filter(isWritten), now)
+    const isOfPace = (cure: Cure): boolean =>
+      cure.name === FEWER_SNAPSHOTS.name && !others.isMeasured && savesWriting(cure, bounded)
+    return left.filter(
+      (cure) =>
+        needed.includes(cure) || (cure.isLastResort !== true && isWorthwhileCure(cure, bounded)) || isOfPace(cure),
+    )
+  }
+  const written = [...accepted, ...wantedAfter(afterAccepted).filter(isWritten)]
+  const wanted = wantedAfter(stateWith(written, state))
+  const log = forLog(stateWith(written, state))
+  return {
+    written: [...written, ...log.filter(isWritten)],
+    offered: [...accepted, ...wanted, ...log].filter(
+      (cure) =>
+        (cure.question !== undefined || isAccepted(cure)) && !others.open.some(({ name }) => name === cure.name),
+    ),
+    awaited: new Map([...sets].map(([key, set]) => [key, set.filter((cure) => !isWritten(cure))])),
+  }
+}
+
+function possible(
+  options: readonly Cure[],
+  { today }: SizingState,
+  others: OtherProposals,
+  rules: ConsentRules,
+): readonly Cure[] {
+  const [cure] = options
+  const measured = others.open.find(({ name }) => name === cure?.name)
+  const isSettled = ({ key }: ValueChange): boolean =>
+    key in today.highest || others.decided.some((each) => each.key === key)
+  if (cure === undefined || cure.changes.slice(0, 1).some(isSettled)) return []
+  return measured === undefined
+    ? options.flatMap((each) => gated(each, rules))
+    : [{ ...cure, changes: measured.changes }]
+}
+
+function gated(cure: Cure, { gate }: ConsentRules): readonly Cure[] {
+  const clearance = gate(cure.changes)
+  if (clearance.kind === 'refused') return []
+  return [
+    clearance.kind === 'question' && cure.question === undefined ? { ...cure, question: clearance.question } : cure,
+  ]
+}
+
+/** The later cure goes further. */
+function withoutOverlaps(cures: readonly Cure[]): readonly Cure[] {
+  return cures.filter((cure, index) => !cures.slice(index + 1).some((later) => overlap(later, cure)))
+}
+
+function purgeCure({ name, changes, gain, question }: Offer): Cure {
+  return {
+    name,
+    label: purgeLabel({ changes }),
+    changes,
+    why: gain,
+    cost: 'older files are deleted sooner',
+    question,
+    rank: PURGE_RANK,
+  }
+}
+
+/** Whether a large tree is written often, and clearly less often with this cure. A value below the default has its own cure. */
+function savesWriting(cure: Cure, state: SizingState): boolean {
+  const { disk, snapshots } = state.prediction
+  const isUsual = settingIn(state.provision, 'snapCount') >= defaultNumber('snapCount')
+  const isOften = disk.snapshotBytes >= LARGE_SNAPSHOT_BYTES && (snapshots?.intervalMs ?? Infinity) < RARE_MS
+  return (
+    isUsual &&
+    isOften &&
+    stateWith([cure], state).prediction.disk.dailyBytes <= (1 - SAVING_LEAST_SHARE) * disk.dailyBytes
+  )
+}

@@ -1,0 +1,79 @@
+/** The heap and the volumes that are too small today: what fills them, and what would make that fit. */
+import type { HeapParts } from '../../advice/sizing/demand.ts'
+import { heapBytesIn, needsLargerHeap } from '../../advice/sizing/limits.ts'
+import { isHeapTooSmall } from '../../advice/sizing/memory.ts'
+import type { ResourcePrediction } from '../../advice/sizing/prediction.ts'
+import { HEAP_KEY, LOG_VOLUME_KEY, withValues } from '../../advice/sizing/provision.ts'
+import { stateOf, type CalculatedSize, type SizingState } from './advice.ts'
+import type { Outcome } from './change-effects.ts'
+import type { CureChoice } from './cure-choice.ts'
+import { isLacking, resourceKeysOf, type ResourceKey } from './cure-search.ts'
+import type { Resized } from './resizing.ts'
+import { MEMORY_KEY } from '../../config/deployment/limit-edits.ts'
+
+/** `writes`: the latest ones, which a server keeps. `catch-up`: the writes that a follower has missed. */
+export type Filler = keyof HeapParts | 'catch-up' | 'snapshots' | 'logs'
+
+export interface Shortage {
+  readonly key: ResourceKey
+  /** The largest part of its contents. */
+  readonly filler: Filler
+  /** The cheapest settings in place of more hardware; null: none helps, or they are written. */
+  readonly awaited: AwaitedCures | null
+}
+
+export interface AwaitedCures {
+  /** The values of `--accept`. */
+  readonly names: readonly string[]
+  /** A noun phrase for each name. */
+  readonly labels: readonly string[]
+  /** With them, the servers need no more hardware. */
+  readonly isEnough: boolean
+  /** The calculated sizes with them. */
+  readonly sizes: readonly Pick<CalculatedSize, 'key' | 'calculated' | 'verdict'>[]
+}
+
+/** @param accepting the servers after `--accept` with these further names */
+export function shortagesOf(
+  today: SizingState,
+  written: Outcome,
+  awaited: CureChoice['awaited'],
+  accepting: (names: readonly string[]) => Outcome & Pick<Resized, 'provision'>,
+): readonly Shortage[] {
+  return resourceKeysOf(today.provision).flatMap((key): Shortage | [] => {
+    const cures = awaited.get(key)
+    const isShortToday = key === HEAP_KEY ? needsLargerHeap(today.provision, today.prediction) : isLacking(key, today)
+    if (cures === undefined && !isShortToday) return []
+    const isLeft = cures !== undefined || written.sizes.some((size) => size.key === key && size.proposal !== undefined)
+    const filler = fillerOf(key, isLeft ? written.prediction : today.prediction, today)
+    if (cures === undefined || cures.length === 0) return { key, filler, awaited: null }
+    const names = cures.map(({ name }) => name)
+    const after = accepting(names)
+    const unchanged = withValues(after.provision, {
+      [key]: today.provision.values[key],
+      [MEMORY_KEY]: today.provision.values[MEMORY_KEY],
+    })
+    return {
+      key,
+      filler,
+      awaited: {
+        names,
+        labels: cures.map(({ label }) => label),
+        isEnough: !isLacking(key, stateOf(today.production, today.provision, unchanged)),
+        sizes: after.sizes.map((size) => ({ key: size.key, calculated: size.calculated, verdict: size.verdict })),
+      },
+    }
+  })
+}
+
+/** The largest part of the live heap. */
+export function largestHeapPart(parts: HeapParts): keyof HeapParts {
+  return (Object.keys(parts) as (keyof HeapParts)[]).reduce((most, each) => (parts[each] > parts[most] ? each : most))
+}
+
+function fillerOf(key: ResourceKey, { heap, disk: { kept } }: ResourcePrediction, today: SizingState): Filler {
+  if (key === HEAP_KEY && heap !== null)
+    return isHeapTooSmall(heapBytesIn(today.provision), heap.liveBytes) ? largestHeapPart(heap.parts) : 'catch-up'
+  const hasMoreLogs = !today.provision.hasLogVolume && kept !== null && kept.logsBytes > kept.snapshotsBytes
+  return key === LOG_VOLUME_KEY || hasMoreLogs ? 'logs' : 'snapshots'
+}

@@ -1,0 +1,62 @@
+/** The assumptions behind the calculated sizes. */
+import { ASSUMED_ZNODE_DATA_BYTES, treeIn } from '../../advice/sizing/demand.ts'
+import type { Provision } from '../../advice/sizing/provision.ts'
+import { sizeText } from '../../base/text/numbers.ts'
+import { clientCount } from '../../config/production/derived-figures.ts'
+import type { Production } from '../../config/production/production.ts'
+
+const IN_HBASE = 'Standalone HBase runs ZooKeeper in its own JVM, so zktune does not size the heap.'
+const MANY_SESSIONS = 10_000
+
+/** The facts that the sizes do not count, each with its flag. */
+export function missingDemand(production: Production): readonly string[] {
+  const { watches, writesPerSecond } = production
+  return [
+    ...(treeIn(production) === null ? ['the tree (--tree)'] : []),
+    ...(watches === undefined ? ['watches (--watches)'] : []),
+    ...(clientCount(production) === null ? ['clients (--idle-sessions)'] : []),
+    ...(writesPerSecond === undefined ? ['writes (--average-writes)'] : []),
+  ]
+}
+
+export const UNSEEN_SETTINGS =
+  'zktune has not seen your settings. Specify your zoo.cfg, Compose or Kubernetes file to get a diff.'
+
+/** The facts that were unknown, in sentences. Every answer shows them. */
+export function unknownsOf(production: Production, { values, isInHbase }: Provision): readonly string[] {
+  if (isInHbase === true) return [IN_HBASE]
+  const missing = missingDemand(production)
+  const isPartlyKnown =
+    treeIn(production) !== null &&
+    (production.znodes === undefined || (production.dataBytes ?? production.snapshotBytes) === undefined)
+  return [
+    missing.length > 0 &&
+      `Unknown, and not counted: ${missing.join(', ')}. State them, or add --from with your servers or their mntr output.`,
+    isPartlyKnown &&
+      `The tree is known only in part, so zktune assumes ${sizeText(ASSUMED_ZNODE_DATA_BYTES)} for the path and value of a znode. Smaller znodes need more heap for the same data.`,
+    values.size === null && 'The number of servers is unknown, so zktune assumes 3. State it with --servers.',
+  ].filter((note) => note !== false)
+}
+
+/** They include the unknown facts. */
+export function notesOn(production: Production, provision: Provision): readonly string[] {
+  const { znodes, dataBytes, watches } = production
+  const isMoment = [znodes, dataBytes, watches, production.connections].some((fact) => fact?.period?.kind === 'moment')
+  return [
+    isMoment &&
+      'One reading shows no peak. Add --from with the URL of Prometheus or readings from your busiest hours, or add a margin with --grow.',
+    ...unknownsOf(production, provision),
+    (production.sessions?.value ?? 0) >= MANY_SESSIONS &&
+      'Opening or closing a session is a write on all servers, so clients that connect together can overload the leader. Local sessions avoid that write, but expire at each election. Without --quick, zktune measures them.',
+    !provision.hasFiles && UNSEEN_SETTINGS,
+  ].filter((note) => note !== false)
+}
+
+/** A rare risk, which only the page names. */
+export function aclNotes(production: Production): readonly string[] {
+  const { acls, liveHeapBytes } = production
+  const isCounted = (acls !== undefined && acls.basis !== 'estimated') || liveHeapBytes !== undefined
+  return treeIn(production) === null || isCounted
+    ? []
+    : ['The live heap can double if each znode has its own ACL. Add --from with a new snapshot to count the ACLs.']
+}
