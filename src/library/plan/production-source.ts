@@ -139,6 +139,7 @@ export async function observeProduction(
   if (read !== null && options.command === 'recommend') refuseKeeper(read.production)
   const given: Readonly<Record<string, string | boolean | undefined>> = {
     '--tree': flags.tree,
+    '--snapshot-size': flags.snapshotSize,
     '--watches': flags.watches,
     '--idle-sessions': flags.idleSessions,
     '--average-writes': flags.averageWrites,
@@ -177,6 +178,7 @@ function refuseWithRemote(flags: ProductionFlags, { settings }: Caller, problems
   const all = {
     '--from': from,
     '--tree': tree,
+    '--snapshot-size': flags.snapshotSize,
     '--watches': watches,
     '--idle-sessions': idleSessions,
     '--average-writes': averageWrites,

@@ -5,6 +5,7 @@ import { ownState } from '../workload/load/own-znodes.ts'
 import type { RunPlan, Workload } from '../model/plan.ts'
 import { watchesPerSession, type PlannedState, type PlannedTree, type StandingClients } from '../model/server-state.ts'
 import { meanBytes } from '../workload/value-sizes.ts'
+import { treeIn } from '../../advice/sizing/demand.ts'
 
 /** Requests create up to this many keys within a second or two. More are loaded from a snapshot. */
 const CREATED_KEYS_MAX = 10_000
@@ -59,13 +60,16 @@ function treeOf({ production, workload, load }: RunPlan, { hasOwnValueSizes }: S
 
 function recordedTree(production: Production, workload: Workload, keepsValueSizes: boolean): PlannedTree | null {
   const { snapshot } = production
-  const znodes = Math.round(production.znodes?.value ?? snapshot?.znodes ?? 0)
+  // With only the size of a snapshot, the test tree has that size.
+  const guess = production.znodes === undefined && production.snapshotBytes !== undefined ? treeIn(production) : null
+  const znodes = Math.round(production.znodes?.value ?? snapshot?.znodes ?? guess?.znodes ?? 0)
   if (znodes === 0) return null
+  const guessedBytes = guess && Math.max(0, Math.round(guess.dataBytes / znodes) - KEY_PATH_BYTES)
   return {
     from: snapshot === undefined ? 'counters' : 'snapshot',
     znodes,
     pathBytes: meanPathBytes(production) ?? KEY_PATH_BYTES,
-    valueBytes: meanValueBytes(production) ?? Math.round(meanBytes(workload.shape.valueSizes)),
+    valueBytes: meanValueBytes(production) ?? guessedBytes ?? Math.round(meanBytes(workload.shape.valueSizes)),
     ephemerals: Math.min(znodes, production.ephemerals?.value ?? 0),
     keepsValueSizes,
     ...(snapshot === undefined ? {} : { snapshot }),

@@ -65,7 +65,7 @@ export function costFacts(result: BenchResult): Document {
       if (words === undefined) return []
       return cost.value === null
         ? `${metricWords(cost.metric)}: ${cost.problem ?? ''}`
-        : words(costText(cost)) + logText(cost)
+        : words(costText(cost)) + logText(cost) + othersText(cost)
     })
     const isDisk = 'disk.writtenPerDay' in parts
     const at = isDisk && rate !== null ? `at ${rateText(rate)}: ` : ''
@@ -73,6 +73,11 @@ export function costFacts(result: BenchResult): Document {
   })
   const notes = costNotes(costs, result.plan.engine === 'builtin').map((text): Fact => ['', text])
   return facts([...rows, ['GC', gcText(result)], ...notes], LABEL_WIDTH)
+}
+
+function othersText({ metric, othersWaitMs }: CostResult): string {
+  if (metric !== 'restart.withData' || othersWaitMs === undefined) return ''
+  return ` (clients of the leader waited up to ${metricText(othersWaitMs, 'ms')})`
 }
 
 function logText({ metric, log }: CostResult): string {

@@ -229,6 +229,8 @@ export interface CostResult {
   readonly shorterTimeout?: ShorterTimeout
   /** For `restart.withData`, and on Apache for the waits in a crash. Absent: the value holds for the log of the trial. */
   readonly log?: LogParts
+  /** For a restart: the longest write of a client of the leader meanwhile, with the log of the trial. Absent for a single server. */
+  readonly othersWaitMs?: number
   /** For the latencies over a snapshot cycle. */
   readonly cycle?: SnapshotCycle
 }

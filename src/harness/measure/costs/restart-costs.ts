@@ -10,6 +10,7 @@ import { comeBack, hasQuorumWithout, settledServers } from '../run/recovery.ts'
 import { STEADY_CLIENTS, SteadyClients } from '../generators/steady-clients.ts'
 import { measuredCost, missingCost, type CostName, type CostResult, type LogParts } from './cost-metrics.ts'
 import type { ProductionLog } from './production-log.ts'
+import { OtherClient } from './other-client.ts'
 
 interface RestartOptions {
   readonly plan: RunPlan
@@ -51,10 +52,13 @@ export async function measureRestarts(
   for (const { name, lost, phase } of wanted) {
     onPhase(phase)
     await using writers = await SteadyClients.open(ensemble, signal, { pauseMs })
+    await using other = server === leader ? null : await OtherClient.open(ensemble, leader, signal)
     try {
       const { startMs, syncMs } = await comeBack({ control, writers, isQuiet: true, signal, timeoutMs }, server, lost)
+      const noticed = other && { othersWaitMs: Math.round(other.longestWaitMs) }
       const parts = lost === 'nothing' ? ((await partsOf?.(startMs + syncMs)) ?? null) : null
-      costs.push(parts === null ? measuredCost(name, startMs + syncMs) : withLog(name, parts))
+      const cost = parts === null ? measuredCost(name, startMs + syncMs) : withLog(name, parts)
+      costs.push({ ...cost, ...noticed })
     } catch (error) {
       if (!(error instanceof ZktuneError) || (error.code !== 'Timeout' && error.code !== 'ServerFailed')) throw error
       const problem =
