@@ -12,8 +12,10 @@ import { longestLogTransactions } from './snapshot-model.ts'
 export interface CatchUp {
   /** The data in the largest log file. */
   readonly fileBytes: number
-  /** The time in which the leader reads that file. Its clients wait for as long. */
+  /** The time in which the leader reads that file. */
   readonly fileReadMs: number
+  /** The same with the later files that it may send. The writes of all clients wait for as long. */
+  readonly readMs: number
   /** In addition to the live heap. */
   readonly leaderHeapBytes: number
   readonly followerHeapBytes: number
@@ -42,9 +44,12 @@ export function catchUpOf(facts: Facts, provision: Provision): CatchUp | null {
   // The check counts preallocated space, so even an empty later file can exceed the allowance.
   const laterBytes = allowedBytes >= settingIn(provision, 'preAllocSize') * 1_024 ? allowedBytes : 0
   const transactions = (fileBytes + laterBytes) / transactionBytes
+  const readMsOf = (bytes: number): number =>
+    (bytes / transactionBytes) * READING.msPerTransaction + bytes * READING.msPerByte
   return {
     fileBytes,
-    fileReadMs: (fileBytes / transactionBytes) * READING.msPerTransaction + fileBytes * READING.msPerByte,
+    fileReadMs: readMsOf(fileBytes),
+    readMs: readMsOf(fileBytes + laterBytes),
     leaderHeapBytes: transactions * (transactionBytes + OBJECT_BYTES.leader),
     followerHeapBytes: transactions * (transactionBytes + OBJECT_BYTES.follower),
   }

@@ -1,14 +1,14 @@
 /** The needs of one server while others are down and it has its share of their clients. Null: the record lacks the facts. */
 import { DAY_MS, MIB } from '../../base/kernel/units.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
-import { clientCount, meanPathBytes } from '../../config/production/derived-figures.ts'
+import { clientCount, meanPathBytes, SNAPSHOT_ZNODE_BYTES } from '../../config/production/derived-figures.ts'
 import type { Facts } from '../../config/production/production.ts'
 import { diskUse, type WrittenData } from './disk-use.ts'
 import { fullSyncMs } from './full-sync.ts'
 import { LARGE_POINTERS_FROM_BYTES, liveHeapBytes, liveHeapOfSnapshot, type ServerState } from './live-heap.ts'
 import { LIVE_SHARE_MAX } from './memory.ts'
 import { serverCount, servingCount, type Provision, settingIn, withValues } from './provision.ts'
-import { type TreeContents, SNAPSHOT_ZNODE_BYTES, snapshotBytesOf, type SnapshotLimits } from './snapshot-model.ts'
+import { type TreeContents, snapshotBytesOf, type SnapshotLimits } from './snapshot-model.ts'
 
 /** Path and value of a znode, for a record that has only the number of znodes or only their size. */
 export const ASSUMED_ZNODE_DATA_BYTES = 400

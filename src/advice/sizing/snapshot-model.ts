@@ -1,4 +1,5 @@
 /** The size of a snapshot, the distance between two, and the time to write, load and replay. */
+import { SNAPSHOT_ZNODE_BYTES } from '../../config/production/derived-figures.ts'
 
 export interface TreeContents {
   readonly znodes: number
@@ -20,8 +21,6 @@ export interface LogSpeed {
   readonly electionMs: number
 }
 
-/** The stat, the ACL and the lengths of a znode in a snapshot. */
-export const SNAPSHOT_ZNODE_BYTES = 76
 /** Apache ZooKeeper 3.9 on two shared cores; see `npm run bench -- state`. */
 const WRITING = { msPerZnode: 0.002, msPerByte: 0.000_004 }
 const LOADING = { msPerZnode: 0.003, msPerByte: 0.000_005 }
@@ -56,9 +55,14 @@ export function meanIntervalMs(
   return (1_000 * fullLogTransactions(transactionBytes, limits)) / transactionsPerSecond
 }
 
-/** The most transactions between two snapshots. The fewest are half of that. */
+/** The most transactions between two snapshots. */
 export function longestLogTransactions(transactionBytes: number, limits: SnapshotLimits): number {
   return Math.min(limits.snapCount, (limits.snapSizeLimitBytes ?? Infinity) / transactionBytes)
+}
+
+/** A server draws each limit from its upper half. */
+export function shortestLogTransactions(transactionBytes: number, limits: SnapshotLimits): number {
+  return longestLogTransactions(transactionBytes, limits) / 2
 }
 
 /** The mean number of transactions from one snapshot to the next. */

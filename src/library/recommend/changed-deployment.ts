@@ -34,6 +34,8 @@ import {
   type MeasuredRecommendation,
   type Recommendation,
 } from '../../tools/recommend/decision/recommendation.ts'
+import { FILE_LIMIT_KEY } from '../../advice/sizing/provision.ts'
+import { INTERVAL_KEYS } from '../../plan/model/planned-cycle.ts'
 
 export interface Repair {
   readonly deployment: Deployment
@@ -93,7 +95,19 @@ export function withListed(
       keys.reduce((text, key) => withCommentOf(plain.text.reveal(), text, key), changed),
     )
   }
-  return deploymentWith(before, listed, { texts, made, byHand })
+  const changed = deploymentWith(before, listed, { texts, made, byHand })
+  // A longer log must not reach the files without the limit on its files.
+  const lacksLimit = changed.byHand.some(({ key, advice }) => key === FILE_LIMIT_KEY && advice === undefined)
+  const longer = listed.filter((change) => INTERVAL_KEYS.includes(change.key) && !byHand.has(change))
+  if (!lacksLimit || longer.length === 0) return changed
+  const others = withListed(
+    before,
+    server,
+    listed.filter((change) => !longer.includes(change)),
+    measured,
+  )
+  const why = `it must be made together with ${FILE_LIMIT_KEY}`
+  return { ...others, byHand: [...others.byHand, ...longer.map(({ key, to }) => ({ key, to, why }))] }
 }
 
 /** The files from which a rollout starts, with the changes without which no server serves; null if they need none. */

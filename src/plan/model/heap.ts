@@ -2,9 +2,10 @@
 import { MIB } from '../../base/kernel/units.ts'
 import { BY_DEFAULT, byFlag } from './origin.ts'
 import type { Origin, RunPlan } from './plan.ts'
+import { USUAL_HEAP_BYTES } from '../../advice/sizing/memory.ts'
 
 /** The default heap of zkServer.sh, without allocation at startup. */
-export const HEAP_DEFAULT_MIB = 1_000
+export const HEAP_DEFAULT_MIB = USUAL_HEAP_BYTES / MIB
 
 /** The heaps of all servers of a machine together. The rest is for the JVMs themselves, the load generator and the page cache. */
 export const HEAPS_SHARE_MAX = 0.5

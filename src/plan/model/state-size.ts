@@ -7,6 +7,11 @@ import { stated, type Facts } from '../../config/production/production.ts'
 
 /** The heap that one server needs for a state after a full collection. */
 export function liveHeapOf(state: StateScale['full'], servers: number): number {
+  const facts = factsOfState(state, servers)
+  return predict(facts, provisionOf(null, facts)).heap?.liveBytes ?? 0
+}
+
+export function factsOfState(state: StateScale['full'], servers: number): Facts {
   const { znodes, dataBytes } = treeContentsOf(state)
   const counts = {
     znodes,
@@ -17,8 +22,7 @@ export function liveHeapOf(state: StateScale['full'], servers: number): number {
     watchedPaths: state.watchedPaths,
     connections: state.idleSessions,
   }
-  const facts: Facts = Object.fromEntries(Object.entries(counts).map(([name, count]) => [name, stated(count, 'plan')]))
-  return predict(facts, provisionOf(null, facts)).heap?.liveBytes ?? 0
+  return Object.fromEntries(Object.entries(counts).map(([name, count]) => [name, stated(count, 'plan')]))
 }
 
 export function treeContentsOf(state: Pick<PlannedState, 'tree'> | undefined): TreeContents {

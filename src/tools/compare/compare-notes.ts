@@ -4,7 +4,7 @@ import { linearRegression, mean } from 'simple-statistics'
 import { counted, percent } from '../../base/text/numbers.ts'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { listed } from '../../base/kernel/list-text.ts'
-import { defaultNumber, findKnob } from '../../config/catalogue/catalogue.ts'
+import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { stateText } from '../../plan/model/state-text.ts'
 import { hardwareText } from '../../plan/model/hardware-text.ts'
 import { servingServers } from '../../plan/model/plan-traits.ts'
@@ -20,9 +20,12 @@ import { GC_PAUSES_MIN } from '../../harness/measure/run/gc-pauses.ts'
 import { plannedDurability } from '../../harness/measure/result/environment.ts'
 import { haveOtherJvms } from './resource-differences.ts'
 import { meanBytes } from '../../plan/workload/value-sizes.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
 import { liveHeapOf } from '../../plan/model/state-size.ts'
 import { SIZE_LIMITS } from '../../plan/model/size-limits.ts'
+import { longestLogTransactions } from '../../advice/sizing/snapshot-model.ts'
+import { plannedStorage } from '../../plan/model/planned-storage.ts'
+import { loggedWriteBytes } from '../../plan/workload/load/workload-detail.ts'
+import { catchUpNotes } from './catch-up-notes.ts'
 
 /** Fewer blocks do not show a drift. */
 const DRIFT_BLOCKS_MIN = 6
@@ -45,6 +48,7 @@ export function compareNotes(
     ...sameNotes(arms),
     ...stateNotes(arms),
     ...durabilityNotes(arms),
+    ...catchUpNotes(arms),
     ...sessionNotes(arms, paired),
     ...(differingArms(arms).every(isUntested) ? [] : pairsNotes(pairs)),
     ...failureNotes(arms, trials),
@@ -287,7 +291,9 @@ function missingSnapshotNotes(
   )
     return []
   const writesPerSecond = mean(measured.map((trial) => trial.metrics['write.opsPerSecond'] ?? 0))
-  const writes = Math.min(...arms.map(({ plan }) => settingsOf(plan).number('snapCount') ?? defaultNumber('snapCount')))
+  const writes = Math.min(
+    ...arms.map(({ plan }) => longestLogTransactions(loggedWriteBytes(plan.workload.shape), plannedStorage(plan))),
+  )
   // Only half of such a trial has the full load.
   const seconds = (writes / writesPerSecond) * (arms[0]?.plan.load.kind === 'capacity' ? 2 : 1)
   const isInReach =

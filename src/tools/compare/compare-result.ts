@@ -222,6 +222,7 @@ type NoteKind =
   | 'costs'
   | 'gc'
   | 'voided'
+  | 'long-catch-up'
   | 'sessions'
 
 export interface CompareNote {

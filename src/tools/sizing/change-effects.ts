@@ -42,6 +42,7 @@ export function cureText(
   const next = after.prediction
   const [peakBytes = 0, nextPeakBytes = 0] = [recovery, next.recovery].map(({ catchUp }) => catchUpHeapBytes(catchUp))
   const addedMs = next.recovery.longestReplayMs - recovery.longestReplayMs
+  const waitMs = next.recovery.catchUp?.readMs ?? 0
   const replay =
     addedMs >= NOTED_REPLAY_MS
       ? `, so a restart takes up to ${durationText(addedMs, 1)} longer at an assumed speed`
@@ -54,6 +55,7 @@ export function cureText(
       `A catch-up then takes at most ${insteadOf(sizeText(nextPeakBytes), sizeText(peakBytes))} of heap.`,
     needsText(sizeClauses(before, after, [PURGE_KEY, ...except])),
     `The cost: ${cost}${replay}.`,
+    addedMs > 0 && waitMs > 0 && `When a follower returns, clients wait up to ${durationText(waitMs, 1)}.`,
     name !== SMALLER_LOG_FILES.name && changes.some(({ key }) => key === FILE_LIMIT_KEY) && FILE_LIMIT_NOTE,
   ]
     .filter((sentence) => sentence !== false && sentence !== '')

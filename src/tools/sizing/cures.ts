@@ -94,7 +94,7 @@ export const SMALLER_LOG_FILES = {
 
 /** For a change that comes with that limit. */
 export const FILE_LIMIT_NOTE =
-  'The limit on log files keeps a catch-up short, but followers get a whole snapshot more often.'
+  'The limit on log files protects the leader when a follower catches up, but more followers need a whole snapshot.'
 
 const SHORTER_LOG: CureTerms = {
   ...SMALLER_LOG_FILES,

@@ -5,6 +5,7 @@ import { weightIn, CREATIONS } from '../../../plan/workload/load/split-mix.ts'
 import { meanBytes } from '../../../plan/workload/value-sizes.ts'
 import { writtenSizes } from '../../../plan/workload/load/workload-detail.ts'
 import type { OperationKind, RunPlan, Workload } from '../../../plan/model/plan.ts'
+import { longestLogTransactions, shortestLogTransactions } from '../../../advice/sizing/snapshot-model.ts'
 
 /** A fast machine writes this to the logs of all its servers. */
 const FULL_LOAD = { writesPerSecond: 100_000, bytesPerSecond: 300 * MIB }
@@ -19,15 +20,15 @@ export function logDemand(plan: RunPlan): { readonly leastBytes: number; readonl
   const valueBytes = meanBytes(writtenSizes(workload.shape))
   const overheadBytes = writesOf(workload).bytes - Math.round(valueBytes)
   const bytes = share === 0 ? overheadBytes : (values * valueBytes + Math.max(share, values) * overheadBytes) / share
-  const { snapCount, snapSizeLimitBytes } = plannedStorage(plan)
+  const limits = plannedStorage(plan)
   const seconds = (durationMs + warmupMs) / 1_000
   const fastest = (seconds * Math.min(FULL_LOAD.writesPerSecond, FULL_LOAD.bytesPerSecond / bytes)) / servers
   const isReached = load.kind === 'open' && share * load.ratePerSecond * seconds <= fastest
   const count = requests ?? (isReached ? load.ratePerSecond * seconds : null)
-  const logBytes = Math.min(snapCount * bytes, snapSizeLimitBytes ?? Infinity)
+  const logBytes = bytes * longestLogTransactions(bytes, limits)
   return {
-    // A snapshot is due after half of its limit at the earliest.
-    leastBytes: servers * Math.min((count ?? 0) * certainValues * valueBytes, logBytes / 2),
+    leastBytes:
+      servers * Math.min((count ?? 0) * certainValues * valueBytes, bytes * shortestLogTransactions(bytes, limits)),
     mostBytes:
       servers *
       Math.min(

@@ -46,6 +46,8 @@ import { fillerText } from '../sizing/sizing-answer.ts'
 import { shownOutlook } from './advised-changes.ts'
 import { headlineSentences } from './headline.ts'
 
+const NOTICED_WAIT_MS = 200
+
 export function titleOf(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
   const measured = isMeasured(recommendation) ? recommendation : null
   const [answer, ...further] = headlineSentences(recommendation, changed)
@@ -200,11 +202,20 @@ export function evidenceLines(recommendation: MeasuredRecommendation, hasFixes =
         .join(' '),
     ),
     paragraph(race.trialCount > 0 ? emptyEnsembleText(plan) || unknownSpikesText(plan) : ''),
+    paragraph(restartWaitText(recommendation)),
     paragraph(machineCaveat(recommendation)),
     paragraph(shortRunCaveat(recommendation)),
     paragraph(cpuLimitCaveat(recommendation)),
     memberComparisons(recommendation),
   ]
+}
+
+/** Empty unless the clients of the other servers notice the restart of a follower. */
+function restartWaitText({ today }: MeasuredRecommendation): string {
+  const waitMs = today?.survey?.costs.find(({ metric }) => metric === 'restart.withData')?.othersWaitMs ?? 0
+  return waitMs < NOTICED_WAIT_MS
+    ? ''
+    : `With today's files, clients of the leader waited up to ${durationText(waitMs, 2)} while a follower restarted.`
 }
 
 function machineCaveat({ today, plan }: MeasuredRecommendation): string {

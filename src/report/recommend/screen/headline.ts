@@ -51,6 +51,8 @@ import {
   awaitedShortages,
   heapCheckText,
 } from '../sizing/sizing-answer.ts'
+import { durationText } from '../../../base/kernel/duration-text.ts'
+import { INTERVAL_KEYS } from '../../../plan/model/planned-cycle.ts'
 
 const UNDECIDED = 'Not enough time to confirm or rule out a gain'
 
@@ -122,13 +124,18 @@ function sizeSentences(recommendation: Recommendation, hasOtherAnswer: boolean):
     : [fittingSizesText(sizing)]
 }
 
-/** Empty unless snapshots at least double the p99 of the test servers, and the gain of the advice is another one. */
+/** Empty unless snapshots at least double the p99 of the test servers, or the advice makes them rarer. */
 function spikesText(recommendation: Recommendation): string {
   const today = isMeasured(recommendation) ? recommendation.today : undefined
   if (today === undefined || isOverloaded(today)) return ''
   const { value = null, cycle } = today.cycle ?? {}
+  const isRarer = advisedOutlook(recommendation).changes.some(({ key }) => INTERVAL_KEYS.includes(key))
+  if (headlineGain(recommendation)?.metric === SPIKES.metric)
+    return isRarer && cycle?.spikes
+      ? `Fewer snapshots make the spikes rarer, not smaller: today one comes every ${durationText(cycle.spikes.everyMs, 2)}, and its slowest request takes ${latencyText(cycle.spikes.slowestUs)}`
+      : ''
   const betweenUs = cycle?.betweenP99Us ?? Infinity
-  if (value === null || value < 2 * betweenUs || headlineGain(recommendation)?.metric === SPIKES.metric) return ''
+  if (value === null || value < 2 * betweenUs) return ''
   return `Snapshots raise the p99 of the test servers from ${latencyText(betweenUs)} to about ${latencyText(value)}`
 }
 

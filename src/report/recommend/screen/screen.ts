@@ -220,5 +220,6 @@ function rehearsalLine(recommendation: MeasuredRecommendation): string {
   if (rehearsal?.kind === 'not-measured' && plan.engine === 'builtin') return 'Not rehearsed.'
   if (rehearsal?.kind !== 'measured' || rehearsal.value.verdict !== 'passed') return rehearsalText(recommendation)
   const { notRehearsed } = rehearsal.value
-  return `The rehearsal passed${notRehearsed.length === 0 ? '' : `, but does not test ${notRehearsed.map(sizeName).join(', ')}`}.`
+  if (notRehearsed.length === 0) return 'The rehearsal passed.'
+  return `Not rehearsed: ${notRehearsed.map(sizeName).join(', ')}. The other changes passed the rehearsal.`
 }

@@ -12,6 +12,7 @@ import type { Candidate } from './candidate.ts'
 import { remediesFor } from './bottleneck-remedies.ts'
 import { SIZE_LIMITS } from '../../../plan/model/size-limits.ts'
 import { stateSnapshotBytes } from '../../../plan/model/state-size.ts'
+import { shortestLogTransactions } from '../../../advice/sizing/snapshot-model.ts'
 
 export type FirstTrial = Pick<Extract<TrialOutcome, { kind: 'measured' }>, 'metrics' | 'bottleneck' | 'gcShare'>
 
@@ -19,14 +20,20 @@ export type FirstTrial = Pick<Extract<TrialOutcome, { kind: 'measured' }>, 'metr
 export const MUCH_GC_SHARE = 0.1
 /** Another value of the user can slow down the first trial, and later trials may lack that value. */
 const USUAL_OPS_PER_SECOND = 10_000
-/** A server takes a snapshot between half of its limit and the whole. Source: SyncRequestProcessor.shouldSnapshot. */
+/** The fewest writes after which a value of each setting has an effect. */
 const LOG_LIMITS: Readonly<
-  Record<string, { readonly unit: 'writes' | 'KiB'; readonly share: number; readonly event: string }>
+  Record<string, { readonly event: string; readonly writesFor: (value: number, writeBytes: number) => number }>
 > = {
-  snapCount: { unit: 'writes', share: 0.5, event: 'a snapshot' },
-  snapSizeLimitInKb: { unit: 'KiB', share: 0.5, event: 'a snapshot' },
-  txnLogSizeLimitInKb: { unit: 'KiB', share: 1, event: 'a new log file' },
-  preAllocSize: { unit: 'KiB', share: 1, event: 'a growth of the log' },
+  snapCount: {
+    event: 'a snapshot',
+    writesFor: (snapCount, bytes) => shortestLogTransactions(bytes, { snapCount, snapSizeLimitBytes: null }),
+  },
+  snapSizeLimitInKb: {
+    event: 'a snapshot',
+    writesFor: (kib, bytes) => shortestLogTransactions(bytes, { snapCount: Infinity, snapSizeLimitBytes: 1_024 * kib }),
+  },
+  txnLogSizeLimitInKb: { event: 'a new log file', writesFor: (kib, bytes) => (1_024 * kib) / bytes },
+  preAllocSize: { event: 'a growth of the log', writesFor: (kib, bytes) => (1_024 * kib) / bytes },
 }
 
 /**
@@ -84,7 +91,7 @@ function whyIdle(
   const { workload, durationMs } = plan
   const value = Number(change.from)
   const fallback = defaultNumber(change.key)
-  const writes = limit.share * value * (limit.unit === 'KiB' ? 1_024 / writesOf(workload).bytes : 1)
+  const writes = limit.writesFor(value, writesOf(workload).bytes)
   const atFullLoad = Math.max(USUAL_OPS_PER_SECOND, first?.metrics[CAPACITY] ?? Infinity)
   // A remedy is measured only at the load of production.
   const opsPerSecond = (remedy === undefined ? null : recordedRate(plan)) ?? atFullLoad
