@@ -15,7 +15,7 @@ export type ServerReuse = 'new' | 'warm-jvms' | 'kept'
 /** The time of a trial besides its warm-up and its load: the servers start and end, and the load generator creates its znodes. */
 export const TRIAL_OVERHEAD_MS = 1_500
 
-export interface TrialSide {
+interface TrialSide {
   /** Equal for plans with the same servers. */
   readonly name: string
   /** See `jvmSetsOf`. Default 0. */

@@ -34,7 +34,7 @@ export function nextCommand(result: BenchResult, hasApache = false): string {
 }
 
 /** Whether the built-in engine ran a file that is written for Apache ZooKeeper. */
-export function ranApacheFileOnBuiltin(plan: RunPlan): boolean {
+function ranApacheFileOnBuiltin(plan: RunPlan): boolean {
   return plan.engine === 'builtin' && namedBy(plan).config !== null && runsOnApache(plan)
 }
 

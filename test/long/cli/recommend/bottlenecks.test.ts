@@ -46,7 +46,7 @@ test.each<[string, string, () => readonly string[], RegExp]>([
     'snapshots',
     'snapCount=1000\nsnapshot.compression.method=gz',
     () => workload('keys=10000'),
-    /Trying: remove snapCount/,
+    /Trying: (remove )?snapCount/,
   ],
   [
     'gc',

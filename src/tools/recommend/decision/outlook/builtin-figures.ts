@@ -7,7 +7,7 @@ import type { MeasuredRecommendation } from '../recommendation.ts'
 const OF_FILES = /^(disk|snapshot)\./
 
 /** @returns null without readings of production */
-export function runsApache(production: Production | null | undefined): boolean | null {
+function runsApache(production: Production | null | undefined): boolean | null {
   if (production === null || production === undefined || production.inputs.length === 0) return null
   return (production.release ?? production.java) !== undefined || production.snapshot?.format === 'apache'
 }
