@@ -11,10 +11,9 @@ import { homeOf } from '../../../releases/releases.ts'
 
 const MAIN = fileURLToPath(new URL('../../../../zktune.mjs', import.meta.url))
 const SINGLE = 'tickTime=2000\ndataDir=/srv/zk\nclientPort=2181\nautopurge.purgeInterval=1\n'
-const SHORT = ['--duration', '3s', '--warmup', '1s']
 const CLOUD = ['--profile', 'cloud-ssd', '--in-flight', '16']
 const workload = (lines: string): readonly string[] => {
-  const text = `[profile]\nname=planted\nconcern=workload\ndescription=planted\n[workload]\nmix.get=50\nmix.set=50\n${lines}\n`
+  const text = `[profile]\nname=planted\nconcern=workload\ndescription=planted\n[workload]\n${lines}\n`
   return ['--workload', join(folderWith({ 'planted.ini': text }), 'planted.ini')]
 }
 
@@ -42,12 +41,7 @@ test.each<[string, string, () => readonly string[], RegExp]>([
   ['request_throttle_max_requests', 'request_throttle_max_requests=2', () => CLOUD, /Trying: remove request_throttle/],
   ['maxBatchSize', 'maxBatchSize=1', () => CLOUD, /Trying: remove maxBatchSize/],
   ['flushDelay', 'flushDelay=60', () => ['--in-flight', '4'], /Trying: remove flushDelay/],
-  [
-    'snapshots',
-    'snapCount=1000\nsnapshot.compression.method=gz',
-    () => workload('keys=10000'),
-    /Trying: (remove )?snapCount/,
-  ],
+  ['snapshots', 'snapCount=1000', () => workload('keys=10000'), /Trying: remove snapCount/],
   [
     'gc',
     '',
@@ -74,10 +68,11 @@ test('a CPU limit as the bottleneck', { timeout: 300_000 }, async () => {
 })
 
 async function expectRemedy(planted: string, config: string, flags: readonly string[], remedy: RegExp): Promise<void> {
-  const { stdout, stderr } = await zktune('bench', config, ...flags, ...SHORT, '--closed', '--json')
+  const short = ['--duration', '3s', '--warmup', flags.includes('apache') ? '5s' : '1s']
+  const { stdout, stderr } = await zktune('bench', config, ...flags, ...short, '--closed', '--json')
   expect(stdout, stderr).not.toBe('')
   const { cause, setting, reachedLimits = [] } = (JSON.parse(stdout) as BenchResult).bottleneck ?? {}
   expect([setting ?? cause, ...reachedLimits]).toContain(planted)
   const output = ['--output', join(dirname(config), 'advice')]
-  expect(await progressUntil(remedy, [config, ...flags, ...SHORT, ...output])).toMatch(remedy)
+  expect(await progressUntil(remedy, [config, ...flags, ...short, ...output])).toMatch(remedy)
 }
