@@ -5,7 +5,7 @@ import { programForTest, zktune } from '../zktune.ts'
 const INTRODUCTION = `# Options and exit codes
 
 Each option is listed once: under its command, or under [shared options](#shared-options) if several commands have it.
-\`zktune COMMAND --help-all\` prints all options of one command.
+The meaning or the default of a shared option can differ between commands. \`zktune COMMAND --help-all\` prints all options of one command.
 
 `
 
@@ -152,23 +152,29 @@ function grouped<T>(items: readonly T[], keyOf: (item: T) => string): [T, ...T[]
   return [...groups.values()]
 }
 
-/** A line for each meaning, with its commands. */
+/** The meaning that most commands have, with these commands. */
 function sharedRow(uses: readonly [Use, ...Use[]]): [string, string] {
-  const [{ syntax, title, meaning }] = uses
+  const [usual = uses] = grouped(uses, (use) => use.meaning).toSorted((one, other) => other.length - one.length)
+  const [{ syntax, title, meaning }] = usual
   if (title === GLOBAL) return [syntax, meaning]
-  const lines = grouped(uses, (use) => use.meaning).map(
-    (same) => `*${same.map(({ command }) => command).join(', ')}:* ${same[0].meaning}`,
-  )
-  return [syntax, lines.join('\n')]
+  const others = uses.filter((use) => !usual.includes(use))
+  return [
+    syntax,
+    `*${commandsOf(usual)}:* ${meaning}${others.length === 0 ? '' : `\n*Also in ${commandsOf(others)}.*`}`,
+  ]
+}
+
+function commandsOf(uses: readonly Use[]): string {
+  return uses.map(({ command }) => command).join(', ')
 }
 
 function commandText(name: string, help: string, own: readonly Use[]): string {
   const usage = /^Usage: (.+)$/m.exec(help)?.[1] ?? ''
   const about = /^Usage: .+\n\n([^]+?)\n\n/m.exec(help)?.[1]?.replaceAll('\n', ' ') ?? ''
   const rowsOf = (wanted: string) => sectionsOf(help).find(({ title }) => title === wanted)?.rows ?? []
-  const options = [...rowsOf('Arguments'), ...own.map(({ syntax, meaning }) => [syntax, meaning] as const)]
+  const options = own.map(({ syntax, meaning }) => [syntax, meaning] as const)
   const exits = rowsOf('Exit codes').filter(([, meaning]) => !USUAL_EXIT.test(meaning))
-  return `\n## ${name}\n\n\`${usage}\`\n\n${about}\n${table('Argument or option', options)}${table('Exit code', exits)}`
+  return `\n## ${name}\n\n\`${usage}\`\n\n${about}\n${table('Option', options)}${table('Exit code', exits)}`
 }
 
 /** A row begins two columns in; what is further in goes on with its description. */

@@ -64,45 +64,36 @@ const REFUSED = new Set(['ssl.crl', 'ssl.ocsp'])
 
 const INTRODUCTION = `# Settings
 
-This page lists every server setting of ZooKeeper, and what zktune's own server, the built-in engine, does with it. Keys and units are
-those of Apache ZooKeeper's \`zoo.cfg\`. \`zktune explain KEY\` prints the trade-offs and risks of one setting.
+This page lists which server settings of ZooKeeper the [built-in engine](../built-in-engine.md) supports. \`zktune explain KEY\` prints the
+purpose, default, risks and rollout steps of a setting, and what the built-in engine does with it.
 
-`
-
-const AFTER_CONTENTS = `
 A key marked † works in \`zoo.cfg\` with the built-in engine only. Apache reads it as a JVM property.
-
-This page is generated from \`src/config/catalogue/settings\`: \`npx vitest run test/config/catalogue/verdicts -u\`.
 `
 
-const IGNORED = 'Ignored settings'
-const IGNORED_TEXT = `
-zktune's own server, the built-in engine, ignores these settings. If a configuration contains one, zktune says so when it starts that
-server, and in every report. The settings do take effect if you measure Apache ZooKeeper with \`--engine apache\`.
+const IGNORED = `
+## Ignored settings
 
-| setting | why |
-|---|---|
+The built-in engine ignores these settings, and every result says so if your configuration contains one. They do take effect with
+\`--engine apache\`.
 `
 
 /** docs/reference/settings.md, from the support data and the catalogue. */
 export function settingsPage(): string {
-  const active = SETTING_SUPPORT.filter((support) => !isIgnored(support))
+  const all = SETTING_SUPPORT.toSorted(byKey)
+  const supported = all.filter(({ kind }) => kind === 'honoured')
   const sections = Object.entries(SECTIONS).map(([section, title]) => {
-    const rows = active.filter(({ key }) => sectionOf(key) === section).sort(byKey)
-    return `\n## ${title}\n\n| setting | values | default | effect in zktune's own server |\n|---|---|---|---|\n${rows.map(activeRow).join('')}`
+    const own = supported.filter(({ key }) => sectionOf(key) === section)
+    return `\n## ${title}\n\n${section === 'zktune' ? tableOf(own) : `${own.map(markedKey).join(', ')}\n`}`
   })
-  const ignored = SETTING_SUPPORT.filter(isIgnored).sort(byKey)
-  const contents = [...Object.values(SECTIONS), IGNORED].map((title) => `- [${title}](#${anchorOf(title)})\n`)
   return [
     INTRODUCTION,
-    ...contents,
-    AFTER_CONTENTS,
     ...sections,
-    `\n## ${IGNORED}\n${IGNORED_TEXT}`,
-    ...[...new Set(ignored.map(textOf))].map((reason) => {
-      const keys = ignored.filter((support) => textOf(support) === reason).map(({ key }) => `\`${key}\``)
-      return `| ${keys.join(', ')} | ${cell(reason)} |\n`
-    }),
+    `\n## Different defaults\n\n${defaultsTable(supported.map(({ key }) => knobOf(key)))}`,
+    `\n## Refused settings\n\n${tableOf(all.filter(({ key }) => REFUSED.has(key)))}`,
+    `${IGNORED}\n${all
+      .filter(isIgnored)
+      .map(({ key }) => `\`${key}\``)
+      .join(', ')}\n`,
   ].join('')
 }
 
@@ -115,22 +106,22 @@ function sectionOf(key: string): Section {
   return SECTION_OF_KEY[key] ?? (isTls ? 'tls' : SECTION_OF_GROUP[knobOf(key).group])
 }
 
-function activeRow(support: KeyedSupport): string {
-  const knob = knobOf(support.key)
-  const mark = knob.inZooCfg === false ? ' †' : ''
-  return `| \`${support.key}\`${mark} | ${valuesText(knob)} | ${defaultText(knob)} | ${cell(textOf(support))} |\n`
+function markedKey({ key }: KeyedSupport): string {
+  return `\`${key}\`${knobOf(key).inZooCfg === false ? '†' : ''}`
 }
 
-function valuesText({ unit, words, type }: Knob): string {
-  if (words !== undefined) return words.map((word) => (word === '' ? 'empty' : `\`${word}\``)).join(', ')
-  if (type === 'bool') return '`true`, `false`'
-  return unit ?? ''
+function tableOf(settings: readonly KeyedSupport[]): string {
+  const rows = settings.map(
+    (support) => `| \`${support.key}\` | ${valueText(knobOf(support.key).default)} | ${cell(textOf(support))} |\n`,
+  )
+  return `| setting | default | effect |\n|---|---|---|\n${rows.join('')}`
 }
 
-/** The default of the built-in engine, and Apache's if it differs. */
-function defaultText({ default: fallback, engineDefault }: Knob): string {
-  const apache = valueText(fallback)
-  return engineDefault === undefined ? apache : `${valueText(engineDefault)} (Apache: ${apache})`
+function defaultsTable(knobs: readonly Knob[]): string {
+  const rows = knobs
+    .filter(({ engineDefault }) => engineDefault !== undefined)
+    .map((knob) => `| \`${knob.key}\` | ${valueText(knob.engineDefault)} | ${valueText(knob.default)} |\n`)
+  return `| setting | built-in engine | Apache |\n|---|---|---|\n${rows.join('')}`
 }
 
 function valueText(value: Knob['default']): string {
@@ -153,14 +144,6 @@ function textOf(support: KeyedSupport): string {
 
 function cell(text: string): string {
   return text.replaceAll('|', '\\|')
-}
-
-/** The anchor that GitHub gives a heading. */
-function anchorOf(title: string): string {
-  return title
-    .toLowerCase()
-    .replaceAll(/[^a-z0-9 -]/g, '')
-    .replaceAll(' ', '-')
 }
 
 function byKey(one: KeyedSupport, other: KeyedSupport): number {
