@@ -1,4 +1,7 @@
-/** The time that all clients have waited in one period, by cause. See docs/contributing/advising.md#slow-requests. */
+/**
+ * The time that all clients have waited in one period, by cause. A cause gets at most the time that its evidence can explain.
+ * The stages that the servers time themselves come first, then GC pauses and CPU throttling, and then the estimated causes.
+ */
 import { highest, sumOf } from '../../../base/kernel/amounts.ts'
 import { isSlow, STAGES, stagesOf, timeIn, waitedMs, type ServerBreakdown, type StageTimes } from './breakdown.ts'
 import { isUnknownCause, type LatencyCause } from './cause.ts'

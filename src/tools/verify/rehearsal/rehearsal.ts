@@ -60,24 +60,31 @@ export interface Difference {
   readonly risk?: string
 }
 
-/** The parts of a rehearsal. docs/contributing/advising.md#a-rehearsal describes them. */
+/** The parts of a rehearsal. `setting-checks` says which settings each one tests. */
 export type CheckName =
+  /** The servers start with their data. */
   | 'start'
+  /** Each server joins the others and gets their writes. */
   | 'catch-up'
   | 'members'
   | 'sessions'
+  /** Each kind of request that worked before works after each start. */
   | 'requests'
   | 'writes'
+  /** The clients pause, so that the servers depend on their heartbeats. */
   | 'quiet-period'
   | 'tls-sessions'
   | 'logins'
   | 'ttl-znodes'
+  /** A new server writes a snapshot, from which the rollback starts. */
   | 'snapshots'
   | 'purge'
   | 'long-log'
   | 'failures'
   | 'backup'
+  /** An additional empty server restores the backup. */
   | 'restore'
+  /** The data and the clients of production fit into a lowered limit. */
   | 'your-data'
 
 export interface RehearsalStage {
