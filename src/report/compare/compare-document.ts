@@ -82,7 +82,6 @@ import { sideValue } from './side-gaps.ts'
 import { commonProfilesText } from '../../plan/profiles/profile-names.ts'
 import { runWarnings } from './run-warnings.ts'
 import { spikeRows } from './spike-text.ts'
-import { CYCLE_TAIL } from '../../harness/measure/costs/cost-metrics.ts'
 
 const COLUMNS_MAX = 80
 const COST_ROWS_MAX = 2
@@ -289,7 +288,7 @@ function outcome(result: CompareResult, comparison: ArmComparison, isVerbose: bo
             intervalText(each),
             figures.includes(each) && !isUntested(comparison) ? figureVerdict(each) : '-',
           ],
-          ...(each.metric === CYCLE_TAIL ? spikeRows(result, comparison) : []),
+          ...(each.metric === 'cycle.p99' ? spikeRows(result, comparison) : []),
           ...(each === measured.at(-1) ? pauseRows(result, comparison) : []),
         ]),
       ),
