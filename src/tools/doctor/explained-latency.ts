@@ -5,6 +5,10 @@ import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import type { DelayingValues, ExplainedLatency, PlacedValue } from '../../config/production/latency/cause.ts'
 import { explainLatency } from '../../config/production/latency/explain-latency.ts'
 import type { Observed } from '../../config/production/production.ts'
+import { snapshotLimitsIn, transactionBytesIn } from '../../advice/sizing/demand.ts'
+import { provisionOf } from '../../advice/sizing/provision-of.ts'
+import { withValues } from '../../advice/sizing/provision.ts'
+import { fullLogTransactions } from '../../advice/sizing/snapshot-model.ts'
 
 /** Names the causes, with their lines in the user's files. @returns null if no input has counted requests */
 export function explainedLatency(
@@ -13,7 +17,11 @@ export function explainedLatency(
   shownPath: (path: string) => string = (path) => path,
 ): ExplainedLatency | null {
   if (production?.latency === undefined) return null
-  return explainLatency(production.latency, delayingValues(deployments, shownPath), production)
+  const values = delayingValues(deployments, shownPath)
+  if (values.snapCount === null) return explainLatency(production.latency, values, production)
+  const provision = withValues(provisionOf(deployments[0] ?? null, production), { snapCount: values.snapCount.value })
+  const writesPerSnapshot = fullLogTransactions(transactionBytesIn(production), snapshotLimitsIn(provision))
+  return explainLatency(production.latency, { ...values, writesPerSnapshot }, production)
 }
 
 function delayingValues(deployments: readonly Deployment[], shownPath: (path: string) => string): DelayingValues {

@@ -17,6 +17,8 @@ export interface DelayingValues {
   readonly maxBatchSize: PlacedValue | null
   readonly maxRequests: PlacedValue | null
   readonly snapCount: PlacedValue | null
+  /** The mean number of writes between two snapshots. Absent unless `snapCount` is set. */
+  readonly writesPerSnapshot?: number
   /** In cores. */
   readonly cpuLimit: PlacedValue | null
 }

@@ -91,8 +91,12 @@ function snapshots(evidence: LatencyEvidence): Claim | null {
 }
 
 /** For servers that have finished too few snapshots to count their share. */
-function dueSnapshotShare({ latency: { write, period }, values: { snapCount }, facts }: LatencyEvidence): number {
-  const due = (write?.count ?? 0) / (snapCount?.value ?? Infinity)
+function dueSnapshotShare({
+  latency: { write, period },
+  values: { writesPerSnapshot = Infinity },
+  facts,
+}: LatencyEvidence): number {
+  const due = (write?.count ?? 0) / writesPerSnapshot
   return Math.min(1, (due * (facts.longestSnapshotMs?.value ?? 0)) / (1_000 * (period.seconds ?? Infinity)))
 }
 
