@@ -98,17 +98,17 @@ export const STORAGE_CHECKS: Checks = {
       ? `${key} is the relative path ${path}${hintOf(path)}`
       : null,
   ),
-  'autopurge-disabled': onKey('autopurge.purgeInterval', (server) => {
+  'autopurge-disabled': function* (server) {
     const written = server.written('autopurge.purgeInterval')
-    if (written !== null && javaLong(written) === null) return null // from 3.10 on, it can have a unit
-    if (server.files.made?.isInHbaseJvm === true)
-      return {
-        what: 'standalone HBase starts no purge',
-        mend: 'Run org.apache.zookeeper.server.PurgeTxnLog from a daily job, or let HBase start a separate server with hbase.cluster.distributed=true.',
-      }
-    const hours = server.number('autopurge.purgeInterval') ?? 0
-    return hours <= 0 ? `autopurge.purgeInterval is ${written ?? 'not set'}` : null
-  }),
+    if (written !== null && javaLong(written) === null) return // from 3.10 on, it can have a unit
+    if (server.files.made?.isInHbaseJvm === true) {
+      const mend =
+        'Run org.apache.zookeeper.server.PurgeTxnLog from a daily job, or let HBase start a separate server with hbase.cluster.distributed=true.'
+      yield { entry: null, key: null, what: 'standalone HBase starts no purge', mend }
+    } else if ((server.number('autopurge.purgeInterval') ?? 0) <= 0) {
+      yield server.at('autopurge.purgeInterval', `autopurge.purgeInterval is ${written ?? 'not set'}`)
+    }
+  },
   'purge-interval-long': onNumber(
     'autopurge.purgeInterval',
     (hours) => hours > PURGE_INTERVAL_MAX_HOURS,

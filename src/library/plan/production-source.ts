@@ -208,6 +208,7 @@ async function readInputs(flags: ProductionFlags, caller: Caller, options: Produ
       live: [...(options.live ?? []), ...live],
       ...(cluster && { cluster }),
       mayBeEmpty: inputs.length === 0 || cluster !== null,
+      usesTrouble: options.isCalculation === true && flags.config !== undefined,
       serverCount: options.serverCount ?? serverCountOf(flags.config),
       configurationFix: (file) => configurationFix(options.command, file),
       environment: caller.environment,

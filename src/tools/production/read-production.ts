@@ -35,6 +35,8 @@ interface ProductionOptions extends Omit<ReadOptions, 'onPiece'> {
   readonly environment: Readonly<Record<string, string | undefined>>
   /** The caller has other things to show of the servers. */
   readonly mayBeEmpty?: boolean
+  /** The caller can also answer from the messages of a log that has no metrics. */
+  readonly usesTrouble?: boolean
   /** The sentence for a user who has named a configuration file. */
   readonly configurationFix: (file: string) => string
 }
@@ -89,7 +91,8 @@ export async function readProductionFiles(
     ...inputs.listings.map(listingFacts),
     ofAnswers.facts,
   ])
-  if (isEmpty(facts) && options.mayBeEmpty !== true) {
+  const hasTrouble = options.usesTrouble === true && inputs.logs.some(({ events }) => events.length > 0)
+  if (isEmpty(facts) && options.mayBeEmpty !== true && !hasTrouble) {
     const what = 'it contains no metrics on the data, the clients or the load of a server'
     throw new ZktuneError('BadConfigValue', { where: paths.map(nameOf).join(', ') || '--from', what, mend: FROM_FIX })
   }

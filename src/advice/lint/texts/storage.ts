@@ -158,7 +158,8 @@ export const STORAGE_RULES = [
     when: 'autopurge.purgeInterval is not set, 0 or negative',
     why: 'Old snapshots and logs are never deleted. When the disk is full, the server stops.',
     mend: say`Set ${setting('autopurge.purgeInterval', PURGE_HOURS.usual)} (hours), which deletes all but the newest snapshots (autopurge.snapRetainCount) and their logs. Choose ${PURGE_HOURS.busy} hour instead if ${BUSY_PURGE_TEXT}. Ignore this if another job deletes them.`,
-    rollout: fix.setTo('24'),
+    // Standalone HBase has no such setting.
+    rollout: (site, ...rest) => (site.key === null ? fix.ROLLING : fix.setTo('24'))(site, ...rest),
     source: 'DatadirCleanupManager.start',
     tried: '3.8.0',
   },
