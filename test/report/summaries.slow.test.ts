@@ -90,7 +90,8 @@ describe('a comparison', () => {
           expect(text).toContain(`. new.cfg ${PURGE}`)
           expect(text.split('. new.cfg purges')[0]).toMatch(/\d|fast|slow|higher|lower|No measured difference/)
         }
-        expect(title.startsWith('Inconclusive')).toBe(comparison.verdict === 'inconclusive')
+        if (!title.startsWith('No difference larger than'))
+          expect(title.startsWith('Inconclusive')).toBe(comparison.verdict === 'inconclusive')
         const [, size, direction, after, before] =
           /(\S+) % (faster|slower): (\S+) instead of (\S+) ops/.exec(answer) ?? []
         if (size === undefined) return

@@ -84,7 +84,7 @@ describe('java.env', () => {
     )
     expect(files.get('java.env')).toBe(JAVA_ENV.replace('3000000', '5'))
     expect(files.get('zoo.cfg')).not.toContain('jute')
-    expect(files.get('RECOMMENDATION.md')).toContain('Also make the 2 other changes to zoo.cfg and java.env')
+    expect(files.get('RECOMMENDATION.md')).toMatch(/^\+\+\+ b\/java\.env$/m)
   })
 
   test('keeps a setting that the user has as an option there', () => {

@@ -57,6 +57,6 @@ test.each([
 test('the page of history lists comparisons and recommendations with their results', async () => {
   const { stdout } = await run('history --html')
   expect(stdout).toMatch(
-    />Comparisons<[^]*new\.cfg[^]*compare-333[^]*>Recommendations<[^]*Turn on autopurge: old snapshots[^]*recommend-7/,
+    />Comparisons<[^]*new\.cfg[^]*compare-333[^]*>Recommendations<[^]*and turn on autopurge[^]*recommend-7/,
   )
 })
