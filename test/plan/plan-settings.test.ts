@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { settingsOf } from '../../src/plan/steps/plan-settings.ts'
+import { settingsOf } from '../../src/plan/model/plan-settings.ts'
 
 const readerOf = (...lines: readonly (readonly [string, string])[]) =>
   settingsOf({ settings: lines.map(([key, value]) => ({ key, value })) })

@@ -14,7 +14,7 @@ import type { StartingTree } from './prepared-tree.ts'
 import type { ConfigLine } from './server-config.ts'
 import { hasPrivateGateway, withPrivatePorts } from '../../plan/steps/private-ports.ts'
 import { runningJvm } from '../../plan/steps/cpu-limit.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 import { heapOptionOf } from '../../plan/model/heap.ts'
 
 /** A slow or busy machine needs several times the usual time to load a state. */

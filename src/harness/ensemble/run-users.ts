@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { SaslLogin } from '../../protocol/sasl/digest-client.ts'
 import { SASL_PROVIDER } from '../../config/zoocfg/settings/sasl-settings.ts'
 import type { ConfigLine } from './server-config.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /** The SASL user of an ensemble, and the files that contain its password. */
 export interface EnsembleSasl {

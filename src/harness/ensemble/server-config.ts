@@ -4,7 +4,7 @@ import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { propertyLine } from '../../config/zoocfg/properties.ts'
 import { serverLineText } from '../../config/zoocfg/server-line.ts'
 import { GATEWAY_KEY, PROVIDER_KEY } from '../../plan/steps/private-ports.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 export const LOOPBACK = '127.0.0.1'
 

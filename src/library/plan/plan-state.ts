@@ -6,7 +6,7 @@ import { gapText } from '../../plan/gaps/plan-gaps.ts'
 import { scaleGap } from '../../plan/model/state-text.ts'
 import type { Caller } from '../call/caller.ts'
 import { scratchFolder } from '../../base/io/own-folders.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /**
  * Scales the state down to what this machine can hold. Hosts do that when they are connected.

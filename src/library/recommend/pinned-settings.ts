@@ -13,7 +13,7 @@ import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import { shownPin } from '../../tools/recommend/space/search-space.ts'
 import { RECOMMEND_FLAGS } from '../call/flags/tune-flags.ts'
 import type { RecommendFlags } from '../call/options.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /** A setting of `--set` is a pin, so that the recommended files have what the trials had. @throws InvalidInput */
 export function withAssignments(given: RecommendFlags): RecommendFlags {

@@ -12,7 +12,7 @@ import type { Profile } from '../../plan/profiles/profile.ts'
 import { SIZED_SETTINGS, withValues, type Provision } from '../../advice/sizing/provision.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { withGaps } from '../../plan/gaps/plan-gaps.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /**
  * @param today gives the number of voters if no profile does

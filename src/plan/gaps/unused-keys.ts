@@ -4,7 +4,7 @@ import { CREATIONS, weightIn } from '../workload/load/split-mix.ts'
 import { originText } from '../model/origin.ts'
 import type { OperationKind, PlanGap, RunPlan } from '../model/plan.ts'
 import type { Statement } from './lost-values.ts'
-import { settingsOf } from '../steps/plan-settings.ts'
+import { settingsOf } from '../model/plan-settings.ts'
 
 interface Need {
   readonly keys: RegExp

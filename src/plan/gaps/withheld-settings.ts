@@ -3,7 +3,7 @@ import type { PlanGap, PlannedSetting, RunPlan } from '../model/plan.ts'
 import { serversPerMachine } from '../model/planned-hosts.ts'
 import { PROVIDER_KEY } from '../steps/private-ports.ts'
 import { gapValue, withGaps } from './plan-gaps.ts'
-import { settingsOf } from '../steps/plan-settings.ts'
+import { settingsOf } from '../model/plan-settings.ts'
 
 /** Leaves out the port and the file that the servers of a run would have to share. */
 export function withoutSharedPlaces(plan: RunPlan): RunPlan {

@@ -5,7 +5,7 @@ import { hasHardwareLinks } from '../steps/plan-hardware.ts'
 import { layoutIn } from './plan-layout.ts'
 import type { RunPlan } from './plan.ts'
 import { cpuLimitText } from '../steps/cpu-limit.ts'
-import { settingsOf } from '../steps/plan-settings.ts'
+import { settingsOf } from './plan-settings.ts'
 
 /** A sync here may take this multiple of the target's before it counts as slower. */
 const SLOWER = 1.2

@@ -1,7 +1,7 @@
 /** Questions about a plan that decide which advice is true for it. */
 import { isByFlag, originOf } from './origin.ts'
 import type { RunPlan } from './plan.ts'
-import { settingsOf } from '../steps/plan-settings.ts'
+import { settingsOf } from './plan-settings.ts'
 
 /** False if the plan uses something that only the built-in engine has. */
 export function runsOnApache({ settings, workload }: RunPlan): boolean {

@@ -6,7 +6,7 @@ import { byAll, byFlag, originOf, originParts, withOrigins } from '../model/orig
 import type { RunPlan } from '../model/plan.ts'
 import { withGaps, withRemarkedGap } from '../gaps/plan-gaps.ts'
 import { SET } from '../profiles/assignments.ts'
-import { settingsOf } from './plan-settings.ts'
+import { settingsOf } from '../model/plan-settings.ts'
 
 const NO_FLAGS: CheckedLinkFlags = { delayMs: null, jitterMs: null, lossPercent: null, names: [] }
 

@@ -1,6 +1,6 @@
 /** The listeners that a setting opens belong to the run, so that test servers can share a machine with any other server. */
 import type { RunPlan } from '../model/plan.ts'
-import { settingsOf } from './plan-settings.ts'
+import { settingsOf } from '../model/plan-settings.ts'
 
 interface Line {
   readonly key: string

@@ -1,7 +1,7 @@
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import type { RunPlan } from '../model/plan.ts'
 import { ownZnodesOf } from './load/own-znodes.ts'
-import { settingsOf } from '../steps/plan-settings.ts'
+import { settingsOf } from '../model/plan-settings.ts'
 
 /** The error for a longer reply, over which the Java client loses its connection. Its code follows those of the recipes. */
 export const REPLY_TOO_LONG = { code: 6, name: 'REPLYTOOLONG' } as const

@@ -18,7 +18,7 @@ import { otherProgramsText, otherShareOf } from '../../harness/measure/machine/m
 import { disturbanceWarnings, endWarning, isPassing } from '../../base/kernel/disturbance.ts'
 import { summedAnswers } from '../../plan/workload/load/answer-counts.ts'
 import { staleCountText } from '../../plan/workload/load/answer-text.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /** The errors that the load generator counts itself: no server answered these requests. */
 const UNSENT = 'UNSENT'

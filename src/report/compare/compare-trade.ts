@@ -9,7 +9,7 @@ import type { ArmComparison, ComparedArm, ComparedFigure, CompareResult } from '
 import { costText } from '../bench/costs-text.ts'
 import { baselineName, betweenText, hasTooFewPairs, sideTexts } from './compare-figures.ts'
 import { saysNothing } from './method-text.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /** From this ratio on, people say "times". */
 const TIMES_MIN = 2

@@ -16,7 +16,7 @@ import { group, list, right, table, warnings, type Document } from '../document/
 import { hasGeneratedData } from './compare-trade.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { haveOtherJvms } from '../../tools/compare/resource-differences.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /** The costs of each configuration, with the change from the first one. One trial gives no verdict. */
 export function costsTable({ costs = [], arms }: Pick<CompareResult, 'costs' | 'arms'>): Document {

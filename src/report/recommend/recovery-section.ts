@@ -10,7 +10,7 @@ import type { MeasuredRecommendation } from '../../tools/recommend/decision/reco
 import { treeText } from '../../tools/recommend/facts/tree-size.ts'
 import { list, paragraph, table, type Document } from '../document/document.ts'
 import { code } from '../document/text.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 export function recoverySection(recommendation: MeasuredRecommendation): Document {
   const { afterwards } = recommendation

@@ -23,7 +23,7 @@ import { BUILTIN_EXPLAINED } from '../document/engine-name.ts'
 import { marked } from '../document/text.ts'
 import { rehearsalDocument, rehearsalHeadline } from './rehearsal-document.ts'
 import { fullLoadPart, staleSentence } from './full-load-text.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 export const PROMISE_TEXTS: Readonly<Record<PromiseName, string>> = {
   'writes-present': 'Acknowledged writes are present at the end',

@@ -23,7 +23,7 @@ import { WORDS_KEY } from '../../config/deployment/four-letter-words.ts'
 import { DEFAULT_PROFILES } from '../../plan/profiles/profile.ts'
 import { RELEASE_KEY } from '../../plan/gaps/server-gaps.ts'
 import { resourceDifferences } from './resource-differences.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /** One of the compared configurations. The first one, A, is the baseline. */
 export interface Arm {

@@ -11,7 +11,7 @@ import type { CompareLength } from './compare-length.ts'
 import type { ComparedMetric } from './compared-metric.ts'
 import type { SweepPlan } from './sweep/sweep-result.ts'
 import type { CalculatedChange } from './calculated-change.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 import type { ServerReuse } from '../../harness/trial/trial-servers.ts'
 
 export interface CompareRequest {

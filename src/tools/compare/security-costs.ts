@@ -2,7 +2,7 @@ import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { median } from '../../base/stats/quantile.ts'
 import type { Arm } from './arm.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 /** The costs of encryption and logins besides throughput and latency. Medians over the trials, null where nothing was measured. */
 export interface SecurityCosts {

@@ -1,7 +1,7 @@
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
-import { settingsOf } from '../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../plan/model/plan-settings.ts'
 
 const TICK_TIME_MS = defaultNumber('tickTime')
 const SYNC_LIMIT_TICKS = 5

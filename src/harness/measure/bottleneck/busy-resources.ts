@@ -5,7 +5,7 @@ import type { ServerEvent } from '../result/bench-result.ts'
 import type { Finding, Signs } from './signs.ts'
 import { busiestShare } from '../generators/client-limit.ts'
 import { appliedCores, cpuLimitText } from '../../../plan/steps/cpu-limit.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** Share of a core, or of all cores, from which on it is the limit. Servers that wait for each other never reach 100 %. */
 const FULL = 0.85

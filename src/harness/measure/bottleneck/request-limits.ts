@@ -3,7 +3,7 @@ import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import { outstandingLimitPerServer } from '../../../config/zoocfg/settings/limit-settings.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { writeShareOf } from '../../../plan/model/read-or-write.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 export const REQUEST_LIMITS = ['globalOutstandingLimit', 'request_throttle_max_requests', 'maxBatchSize'] as const
 

@@ -14,7 +14,7 @@ import type {
   ServerResult,
 } from '../result/bench-result.ts'
 import type { MachineUse, PhaseUse, ServerPhaseUse } from '../run/phase-use.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 import type { RequestLimit } from './request-limits.ts'
 
 /** The settings that a run can name as its bottleneck. */

@@ -1,6 +1,6 @@
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { plannedSetting } from '../../../plan/model/planned-setting.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 const KEY = '4lw.commands.whitelist'
 

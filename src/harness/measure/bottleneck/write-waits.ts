@@ -3,7 +3,7 @@ import { mean } from 'simple-statistics'
 import { percent, rounded, sizeText } from '../../../base/text/numbers.ts'
 import { writesOf } from '../machine/disk-probe.ts'
 import { msText, type Finding, type Signs } from './signs.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 interface Wait extends Finding {
   /** The part of the time of a write that this wait explains. */

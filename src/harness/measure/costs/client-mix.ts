@@ -3,7 +3,7 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import { tickTimeMs } from '../run/recovery.ts'
 import { hasOwnAddresses } from '../generators/standing-sessions.ts'
 import { STEADY_CLIENTS } from '../generators/steady-clients.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 export interface PlannedClient {
   /** As requested. */

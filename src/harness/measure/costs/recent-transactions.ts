@@ -4,7 +4,7 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { GeneratorPool } from '../generators/generator-pool.ts'
 import { PhaseFigures } from '../result/phase-figures.ts'
 import { isWrite } from '../../../plan/model/read-or-write.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 const KEY = 'commitLogCount'
 /** Fewer bytes do not show in a heap. */

@@ -3,7 +3,7 @@ import type { OperationKind, RunPlan } from '../../../plan/model/plan.ts'
 import { servingServers } from '../../../plan/model/plan-traits.ts'
 import { hasNotifications } from '../../../plan/workload/load/workload-detail.ts'
 import { hasOwnAddresses } from './standing-sessions.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** Times the duration of an average request. */
 const VISIT_LENGTH = 10

@@ -5,7 +5,7 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import { OWN_PATH_BYTES } from '../../../plan/workload/load/own-znodes.ts'
 import { meanBytes } from '../../../plan/workload/value-sizes.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 export type ErrorCounts = Readonly<Record<string, number>>
 

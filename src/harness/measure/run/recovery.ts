@@ -16,7 +16,7 @@ import { crowdingShare } from '../machine/machine-check.ts'
 import type { RunHosts } from './run-hosts.ts'
 import { openStandingSessions } from '../generators/standing-sessions.ts'
 import { clientOf, SteadyClients } from '../generators/steady-clients.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** The size of the data tree during the restarts. */
 export interface TreeSize {

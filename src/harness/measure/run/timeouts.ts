@@ -1,7 +1,7 @@
 /** The timeouts that a load must not reach. */
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { tickTimeMs, ticksOf } from './recovery.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** Long enough for an election, short enough to notice a lost server during a run. */
 export const SESSION_TIMEOUT_MS = 10_000

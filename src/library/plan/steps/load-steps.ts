@@ -12,7 +12,7 @@ import { withGatedLoad } from '../../../harness/measure/calibration/gated-load.t
 import { hasLargeSnapshots } from '../../../plan/model/planned-cycle.ts'
 import { hasSessionRoom, isProductionCrowded } from '../../../harness/measure/generators/session-room.ts'
 import type { StepInputs } from './step.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 const COMPARE_PHASE_MS = 3_000
 const RECOMMEND_TRIAL_MS = 6_000

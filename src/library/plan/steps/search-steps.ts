@@ -16,7 +16,7 @@ import { raisedConnectionLimit } from '../../../advice/sizing/connections.ts'
 import { isProductionCrowded, sessionsOfOneServer } from '../../../harness/measure/generators/session-room.ts'
 import { fittedHere } from '../plan-state.ts'
 import type { StepInputs } from './step.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 import { heapOf, withHeap } from '../../../plan/model/heap.ts'
 import { trialHeapOf } from '../../../plan/steps/heap-sources.ts'
 

@@ -1,5 +1,5 @@
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** The security settings that need the user's own keys and certificates. Empty when the security is unchanged. */
 export function securityNote({ plan, recommendedPlan }: MeasuredRecommendation): readonly string[] {

@@ -31,7 +31,7 @@ import { withCostsOfEdits } from './consent.ts'
 import type { EnsembleFacts } from './known-change.ts'
 import { KNOWN_CHANGES } from './known-changes.ts'
 import { coresWithFraction } from '../../../plan/model/server-cores.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 import { stateSnapshotBytes } from '../../../plan/model/state-size.ts'
 import { hasRoomFor } from '../../sizing/cures.ts'
 

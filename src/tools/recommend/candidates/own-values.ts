@@ -14,7 +14,7 @@ import { changedKeys, ConfigurationSpace } from '../space/configuration-space.ts
 import type { SearchSpace } from '../space/search-space.ts'
 import { candidateOf, NEEDS_APACHE, returnName, type Candidate } from './candidate.ts'
 import { withCostsOfEdits, withHiddenCost, type HiddenCost } from './consent.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 interface OwnSources {
   readonly plan: RunPlan

@@ -8,7 +8,7 @@ import type { RecoveryResult } from '../../../harness/measure/run/recovery.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
 import { treeText } from '../facts/tree-size.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
-import { settingsOf, type WrittenSettings } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf, type WrittenSettings } from '../../../plan/model/plan-settings.ts'
 import { viewOf } from '../../../advice/sizing/provision-of.ts'
 
 const TICK_DEFAULT_MS = defaultNumber('tickTime')

@@ -8,7 +8,7 @@ import { ServerView } from '../../../config/deployment/server-view.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import type { JvmKey } from '../../../plan/model/planned-jvm.ts'
 import { releaseIn, type RecommendFacts } from './recommend-facts.ts'
-import { settingsOf, type WrittenSettings } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf, type WrittenSettings } from '../../../plan/model/plan-settings.ts'
 
 /** Values by key. In a trial, an empty text removes a setting. */
 export type SettingValues = Readonly<Record<string, string>>

@@ -1,7 +1,7 @@
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { hasServerLines } from '../../../plan/model/plan-traits.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /**
  * Checks that the ensemble keeps its quorum when `tolerate` voters fail. The size is a requirement of the user, not a knob.

@@ -15,7 +15,7 @@ import type { SavedMeasurements } from '../trials/final-measurements.ts'
 import { comparePrices } from '../race/pairs/price-comparison.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
 import type { SecurityTarget, TargetPrice } from '../facts/security-target.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /**
  * The journal keeps each price, also one that an interruption has cut short after enough pairs for a verdict. Together they get at

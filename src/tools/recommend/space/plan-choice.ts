@@ -13,7 +13,7 @@ import { overlaidPlan } from '../../../plan/steps/plan-overlay.ts'
 import { missingHosts } from '../../../plan/model/planned-hosts.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { loneVoterProblems } from '../../../plan/steps/local-members.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** Valid names for `--search`. */
 export const SEARCHED_CHOICES = ['size', 'observers', 'security'] as const

@@ -13,7 +13,7 @@ import { oldServer } from './script.ts'
 import { failureOfSession } from './session-check.ts'
 import { tryOnSpare } from './spare-server.ts'
 import type { TestServer } from './test-servers.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 type Compression = ReturnType<typeof compressionOf>
 

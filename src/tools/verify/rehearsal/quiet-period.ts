@@ -5,7 +5,7 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { pause } from '../recording.ts'
 import { openClient, PATIENT_TIMEOUT_MS, type ClientAccess } from '../session-client.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** For the last writes before the period. */
 const MARGIN_MS = 500

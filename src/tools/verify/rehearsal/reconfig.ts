@@ -8,7 +8,7 @@ import { writeReconfigRequest } from '../../../protocol/wire/reconfig.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'
 import type { TestServer } from './test-servers.ts'
 import { withSettings } from './test-setup.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** @param login `user:password` */
 export function withSuperuser(server: TestServer, login: string): TestServer {

@@ -12,7 +12,7 @@ import { EXAMPLES, REQUESTS_ROOT, WrongAnswer } from './client-requests.ts'
 import { CLIENT_REQUESTS, REQUEST_NAMES, type ClientRequestName, type RequestName } from './request-names.ts'
 import type { TestClients } from './test-clients.ts'
 import type { TestEnsemble } from './test-servers.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** A busy machine can cost a connection, so a request counts as lost only if it also fails on its own, this often. */
 const RETRIES = 2

@@ -7,7 +7,7 @@ import type { PlannedChange } from './planned-change.ts'
 import { actionsOf } from './script.ts'
 import { profileClients } from './test-security.ts'
 import type { TestEnsemble, TestServer } from './test-servers.ts'
-import { settingsOf } from '../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** The configuration of the clients. It changes only where the plan says so. */
 export interface ClientSetup extends Clients {

@@ -7,7 +7,7 @@ import type { ProposedFix } from '../../facts/proposed-fix.ts'
 import { removesRetiredLine } from '../../facts/retired-lines.ts'
 import type { SearchSpace } from '../../space/search-space.ts'
 import type { Proposal } from '../proposal.ts'
-import { settingsOf } from '../../../../plan/steps/plan-settings.ts'
+import { settingsOf } from '../../../../plan/model/plan-settings.ts'
 
 /** A value that the search may vary is a candidate like the user's others. */
 export function repairsOf(
