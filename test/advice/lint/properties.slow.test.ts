@@ -28,6 +28,7 @@ const valuesIn = ({ mend }: LintFinding): readonly string[] => mend.match(/[\w.]
 const UNCOVERS: Readonly<Record<string, readonly string[]>> = {
   'passthrough-boolean-not-true': ['digest-off'],
   'server-line-role-unknown': ['even-number-of-voters', 'leader-serves-large-ensemble'],
+  'snapshot-codec-unknown': ['gzip-snapshots-slow'],
   'single-server-line': ['two-voters', 'quorum-unauthenticated', 'db-autocreate-on'],
 }
 
@@ -107,8 +108,12 @@ test.each(['-D', '-Dzookeeper.'])('%srequireClientAuthScheme gets a working repl
 test.each([
   'DigestAuthenticationProvider.digestAlg=SHA',
   'DigestAuthenticationProvider.digestAlg=sha512/256',
-  'snapshot.compression.method=GZ',
   'connection_throttle_tokens=9\nconnection_throttle_drop_increase=0.02d',
 ])('accepts %j, as Java does', (lines) => {
   expect(findingsIn(withLines(CLEAN_STANDALONE, lines).join('\n'))).toEqual([])
+})
+
+test('reads the codec GZ as gz, as Java does', () => {
+  const text = withLines(CLEAN_STANDALONE, 'snapshot.compression.method=GZ').join('\n')
+  expect(findingsIn(text)).toMatchObject([{ rule: 'gzip-snapshots-slow' }])
 })

@@ -11,6 +11,12 @@ const PROFILES = ['cluster', 'storage', 'security']
   .filter((name) => name !== 'unanimous')
 /** The findings that a profile asks for. */
 const ASKED: Readonly<Record<string, readonly string[]>> = { volatile: ['force-sync-off'] }
+/** The costly features that a profile turns on. */
+const COSTLY: Readonly<Record<string, readonly string[]>> = {
+  'compressed-snapshots': ['[gzip-snapshots-slow]'],
+  'mtls-everything': ['[tls-async-close]'],
+  'tls-quorum': ['[tls-async-close]'],
+}
 
 /** Only a security profile ends these risks. */
 const LEFT_TO_PROFILES = /^(clients|peers)-un(authenticated|encrypted)$/
@@ -42,7 +48,9 @@ test.each(PROFILES)('lint finds only what %s asks for, and the answer names it',
     ).toEqual([])
     const { screen } = await quick(file)
     expect(screen, file).toMatch(/No change|One change to \S+ is optional/)
-    expect(screen, file).not.toMatch(/Recommended|Also check|Upgrade to/)
+    expect(screen, file).not.toMatch(/Recommended|Upgrade to/)
+    if (name in COSTLY) expect(screen.match(/\[[a-z-]+\]/g), file).toEqual(COSTLY[name])
+    else expect(screen, file).not.toContain('Also check')
     const first = readFileSync(join(output, 'RECOMMENDATION.md'), 'utf8')
     for (const warning of screen.match(/(?<=Warning: ).{30}/g) ?? []) expect(first).toContain(warning)
   }
