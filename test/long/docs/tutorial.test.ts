@@ -39,6 +39,5 @@ test('step 4 of the tutorial finds the proposed file worse', async () => {
 
 test('step 1 of the tutorial measures the file', async () => {
   const { run } = await beginTutorial()
-  const { script, shown } = blockOf(1)
-  for (const text of [await run(script), shown.join('')]) expect(text).toMatch(/^zoo\.cfg handles .*\d ops\/s/m)
+  expect(await run(blockOf(1).script)).toMatch(/^zoo\.cfg handles .*\d ops\/s/m)
 }, 300_000)

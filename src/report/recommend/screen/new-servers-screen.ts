@@ -42,7 +42,7 @@ export function newServersScreen(
       kind: 'title',
       leadsWithAnswer: true,
       answer: lackSentences(sizing)[0] ?? newServersAnswer(servers),
-      subject: `Calculated, not measured, for the presets ${profileNames.join(', ')}`,
+      subject: `Calculated, not measured, for the profiles ${profileNames.join(', ')}`,
       about: [dateText(startedAt)],
     },
     warnings([...servers.warnings, ...dangers]),
