@@ -7,14 +7,12 @@ import { folderWith, line } from '../../tools/doctor/diagnosis-of.ts'
 import { zktune } from '../zktune.ts'
 
 const ENSEMBLE = [
-  ...[
-    'tickTime=2000',
-    'initLimit=30',
-    'syncLimit=5',
-    'dataDir=/srv/zk',
-    'clientPort=2181',
-    'autopurge.purgeInterval=1',
-  ],
+  'tickTime=2000',
+  'initLimit=30',
+  'syncLimit=5',
+  'dataDir=/srv/zk',
+  'clientPort=2181',
+  'autopurge.purgeInterval=1',
   ...[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`),
 ]
 const LARGE_WRITES = '--tree 20000x16KiB --average-writes 200'
