@@ -13,6 +13,7 @@ const CHANGE = 'change of recommend'
 const OFFERS = {
   recommended: 'All changes that the result recommends.',
   'search-result': 'The values found by the search over all settings. The report lists their lines.',
+  purge: 'Purges more often, so that the files fit into a smaller volume. Older snapshots and logs are deleted sooner.',
   'smaller-heap': 'Lowers the heap to the calculated size. That frees memory, and leaves less headroom for growth.',
   'smaller-memory-limit':
     'Lowers the memory limit to what the heap needs. That frees memory on the node, and leaves less for the page cache.',
