@@ -17,7 +17,7 @@ const GENERAL = `
 | 0 | done |
 | 1 | the work failed, or \`lint\` or \`doctor\` found something |
 | 2 | wrong usage or configuration; nothing was started |
-| 3 | \`compare --fail-on worse\`: a metric is worse; \`fsck\`: damaged data; \`verify\`: a guarantee is broken |
+| 3 | \`compare --fail-on worse\`: a metric is worse; \`fsck\`: damaged data; \`verify\`: a guarantee is broken, or the rehearsal failed |
 | 4 | \`compare --fail-on inconclusive\`: a metric has no verdict; \`verify\`, \`doctor\`: undecided |
 | 99 | a \`--threshold\` failed |
 | 130 | interrupted by Ctrl-C |
