@@ -53,7 +53,9 @@ export function changeText(ratio: number): string {
 /** `5,300 instead of 2,800 ops/s`: the unit once, if both figures have the same. */
 export function insteadOf(figure: string, before: string): string {
   const unit = before.slice(before.indexOf(' '))
-  return `${figure.endsWith(unit) ? figure.slice(0, -unit.length) : figure} instead of ${before}`
+  const number = figure.slice(0, -unit.length)
+  // `3 min 27 s` has two units, and needs both.
+  return `${figure.endsWith(unit) && !/\d [a-z]+ \d/.test(number) ? number : figure} instead of ${before}`
 }
 
 /** Whether the ends of an interval are too far apart to tell a size. Two or three noisy pairs give such intervals. */

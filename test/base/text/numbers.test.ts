@@ -30,6 +30,7 @@ test('a ratio is always a change in percent, and never rounded to no change or t
 test('two figures share their unit only if it is the same', () => {
   expect(insteadOf('5,300 ops/s', '2,800 ops/s')).toBe('5,300 instead of 2,800 ops/s')
   expect(insteadOf('800 ms', '1.2 s')).toBe('800 ms instead of 1.2 s')
+  expect(insteadOf('3 min 27 s', '21 s')).toBe('3 min 27 s instead of 21 s')
 })
 
 test('sizeText uses the largest binary unit that a size reaches', () => {
