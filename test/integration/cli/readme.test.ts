@@ -17,8 +17,8 @@ function shortened(command: string): string | null {
     const small = command.replace(/ --zookeeper-version \S+/, '').replace(/--tree \d+/, '--tree 1000')
     return `${small} ${SHORT} --pairs 1 --no-costs --fresh-jvm`
   }
-  if (command.includes('--quick')) return command
-  return `${command} ${SHORT}${command.startsWith('zktune compare') ? ' --pairs 1' : ''}`
+  if (/--quick|^zktune (lint|doctor)/.test(command)) return command
+  return `${command} ${SHORT}`
 }
 
 test('the commands of the README run as they are written', async () => {
@@ -27,7 +27,7 @@ test('the commands of the README run as they are written', async () => {
   cpSync(join(ROOT, 'examples'), join(folder, 'examples'), { recursive: true })
   const commands = readFileSync(join(ROOT, 'README.md'), 'utf8').match(/(?<=npx )zktune .*/g) ?? []
   expect(commands.map((command) => command.split(' ')[1])).toEqual(
-    expect.arrayContaining(['bench', 'compare', 'recommend']),
+    expect.arrayContaining(['bench', 'compare', 'recommend', 'lint', 'doctor']),
   )
   const { run } = await beginTutorial()
   for (const command of commands.flatMap((each) => shortened(each) ?? [])) await run(`cd '${folder}'\n${command}`)
