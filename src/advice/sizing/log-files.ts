@@ -52,6 +52,12 @@ export function hasFileLimitNearPreallocation(provision: Provision): boolean {
   return limitKib > 0 && limitKib < LIMIT_PER_PREALLOCATION * settingIn(provision, 'preAllocSize')
 }
 
+/** Apache counts the preallocated space against the limit. */
+export function startsFileAtEachWrite(provision: Provision): boolean {
+  const limitKib = settingIn(provision, FILE_LIMIT_KEY)
+  return limitKib > 0 && limitKib <= settingIn(provision, 'preAllocSize')
+}
+
 /** The edits for the largest harmless log file, or else for the smallest one. Empty: the files are that small already. */
 export function smallerLogFiles(facts: Facts, provision: Provision): readonly ValueChange[] {
   const options = knows(provision, FILE_LIMIT_KEY) ? fileLimits(provision) : lowerCounts(provision)

@@ -12,6 +12,7 @@ import { keptBytesOn, volumeKeysOf } from '../../advice/sizing/limits.ts'
 import {
   editOf,
   hasFileLimitNearPreallocation,
+  startsFileAtEachWrite,
   isCatchUpHarmless,
   smallerLogFiles,
   withBoundedLog,
@@ -185,9 +186,16 @@ export function logFileCure({ production, today, provision }: SizingState): Cure
   const isHarmful = hasData && !isCatchUpHarmless(production, provision)
   // Two changes can each be right alone, and together put the limit too near to preAllocSize.
   const isNewlyNear = hasFileLimitNearPreallocation(provision) && !hasFileLimitNearPreallocation(today)
-  const changes = isHarmful || isNewlyNear ? smallerLogFiles(production, provision) : []
+  const isEachWriteAFile = hasData && startsFileAtEachWrite(provision)
+  const changes = isHarmful || isNewlyNear || isEachWriteAFile ? smallerLogFiles(production, provision) : []
   if (changes.length === 0) return null
   if (!knows(provision, FILE_LIMIT_KEY)) return { ...SHORTER_LOG, changes }
+  if (isEachWriteAFile && startsFileAtEachWrite(today))
+    return {
+      ...SMALLER_LOG_FILES,
+      why: 'The limit is not above preAllocSize, so each write starts a new log file.',
+      changes,
+    }
   if (isNewlyNear || isWriteSizeKnown(production) || !today.hasFiles) return { ...SMALLER_LOG_FILES, changes }
   const question = `Does a write have about ${sizeText(transactionBytesIn(production))}, like an average znode?`
   return { ...SMALLER_LOG_FILES, changes, question }

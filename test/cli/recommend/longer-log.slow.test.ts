@@ -39,6 +39,12 @@ test.each([
   ['a low snapCount goes', ['snapCount=10000'], LARGE_WRITES, ['-snapCount=10000', '+txnLogSizeLimitInKb=131072']],
   ['the default has large writes', [], LARGE_WRITES, ['+txnLogSizeLimitInKb=131072']],
   ['preAllocSize is large', ['preAllocSize=131072'], LARGE_WRITES, ['+txnLogSizeLimitInKb=262144']],
+  [
+    'the limit starts a file at each write',
+    ['txnLogSizeLimitInKb=5120'],
+    LARGE_WRITES,
+    ['-txnLogSizeLimitInKb=5120', '+txnLogSizeLimitInKb=131072'],
+  ],
   ['the limit is there', ['txnLogSizeLimitInKb=131072'], LARGE_WRITES, []],
   ['no follower reads log files', ['snapshotSizeFactor=-1'], LARGE_WRITES, []],
   ['release 3.5 cannot limit a file', ['snapCount=20000'], `${LARGE_WRITES} --zookeeper-version 3.5`, []],
