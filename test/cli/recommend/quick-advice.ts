@@ -19,6 +19,7 @@ export async function adviceFor(text: string, name = 'zoo.cfg', ...flags: string
   return {
     screen: stdout.replaceAll(/\s+/g, ' '),
     written: read(name),
+    report: read('RECOMMENDATION.md').replaceAll('\\', '').replaceAll(/\s+/g, ' '),
     checklist: read('plan/CHECKLIST.md'),
     made: differences,
     proposed: positions.flatMap(({ decision, changes }) =>

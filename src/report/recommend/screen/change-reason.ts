@@ -21,7 +21,7 @@ const BY_RULE: Readonly<Partial<Record<RuleId, string>>> = {
   'force-sync-off': 'a power failure can lose acknowledged writes',
   'trust-empty-left-on': 'a server that has lost its snapshots would start with incomplete data',
   'data-dir-volatile': 'a reboot can delete the data',
-  'data-without-volume': 'without it, a new container starts without the data',
+  'data-without-volume': 'without a volume, a new container starts without the data',
   'log-without-volume': 'without it, a new container starts without the latest writes',
   'unknown-key': 'ZooKeeper ignores a setting that it does not know',
   'duplicate-key': 'ZooKeeper uses only the last of several lines',

@@ -41,7 +41,7 @@ import { acceptNote, actionText, byImportance, hasMeasuredGain } from './main-ch
 import { newServersAnswer } from './new-servers-screen.ts'
 import { bottleneckName } from '../../bench/bottleneck-text.ts'
 import { whyNoRemedy } from '../../../tools/recommend/candidates/bottleneck-remedies.ts'
-import { isDanger } from '../../../advice/lint/harm.ts'
+import { isDanger, compareHarms } from '../../../advice/lint/harm.ts'
 import { isAcute } from '../../../tools/recommend/facts/recommend-facts.ts'
 import { capitalised } from '../../document/text.ts'
 import {
@@ -79,8 +79,9 @@ export function headlineSentences(
   const lacks = [...lackSentences(sizing), isHeapFirst ? heapCheckText(sizing) : '']
   const others = [untriedText(recommendation), slow, spikesText(recommendation)]
   // A change that ends the worst danger says more than the danger alone.
-  const endsDanger =
-    main?.proposal.findings.some(isDanger) === true || (main !== undefined && worstHarmOf(main.proposal) !== 'other')
+  const harm = main === undefined ? 'other' : worstHarmOf(main.proposal)
+  const isWorst = compareHarms(harm, lint.find(isDanger)?.harm ?? 'other') <= 0
+  const endsDanger = isWorst && (harm !== 'other' || main?.proposal.findings.some(isDanger) === true)
   const [lead = '', ...further] = advice
   const first =
     endsDanger && !recommendation.trouble.some(isAcute)

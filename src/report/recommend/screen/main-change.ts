@@ -12,7 +12,7 @@ import { gainIn } from '../../../tools/recommend/race/row.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
 import { changeText, sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import { capitalised } from '../../document/text.ts'
-import { worstHarmOf, type AdvisedChange } from './advised-changes.ts'
+import { byWorstFinding, worstHarmOf, type AdvisedChange } from './advised-changes.ts'
 import { FILE_LIMIT_KEY, PURGE_KEY } from '../../../advice/sizing/provision.ts'
 import { SMALLER_LOG_FILES, isCure } from '../../../tools/sizing/cures.ts'
 
@@ -40,7 +40,7 @@ export function byImportance(
   ]
   const rankOf = (change: AdvisedChange): number => ranks.findIndex((holds) => holds(change))
   return advised
-    .toSorted((one, other) => rankOf(one) - rankOf(other))
+    .toSorted((one, other) => rankOf(one) - rankOf(other) || byWorstFinding(one.proposal, other.proposal))
     .filter(({ lines }, at, all) => lines.some((line) => !all.slice(0, at).some((each) => each.lines.includes(line))))
 }
 

@@ -119,9 +119,10 @@ test('makes the edit for an assumed image after consent', async () => {
 
 test('asks before it changes the default of a Compose variable', async () => {
   const text = composeOf(3).replaceAll('ZOO_MY_ID', 'ZOO_TICK_TIME: "${TICK:-2s}", ZOO_MY_ID')
-  const { recommended, screen } = await adviceFor(text, 'compose.yml')
+  const { recommended, screen, report } = await adviceFor(text, 'compose.yml')
   expect(recommended).not.toContain('tickTime=2000')
-  expect(screen).toContain('leaves ZOO_TICK_TIME at its default')
+  expect(screen).toMatch(/^A server does not run.*--accept integer-key-not-a-number/)
+  expect(report).toContain('leaves ZOO_TICK_TIME at its default')
 })
 
 test('gives a Swarm stack no commands of Compose', async () => {

@@ -98,7 +98,7 @@ test.each([
   ['syncLimit=5', PLAIN.replace('syncLimit=5\n', '')],
 ])('repairs %s first, and plans from the repaired file', async (edit, text) => {
   const { screen, read, left } = await adviceFor(text, [])
-  expect(screen).toMatch(/^A server does not run/)
+  expect(screen).toMatch(/^\S+ \S+: the server needs this change to run\..*A server does not run/)
   expect(left).toEqual([])
   expect(/^- \[ \].*repair.*/m.exec(read('plan/CHECKLIST.md'))?.[0]).toContain(edit)
   expect(read('plan/stage-0/server-3/zoo.cfg')).toContain(edit)
@@ -221,7 +221,7 @@ test.each([
 ])('opens with a missing volume beside %s, and adds it', async (_, text, part, count) => {
   for (const newline of ['\n', '\r\n']) {
     const { screen, written, left } = await adviceFor(text.replaceAll('\n', newline), ACCEPT, 'zk.yaml')
-    expect(screen).toMatch(/^This configuration can lose data.*a volume for \/datalog/)
+    expect(screen).toMatch(/^[^.]*\/datalog.*This configuration can lose data.*a volume for \/datalog/)
     expect(left).toEqual([])
     expect(JSON.stringify(parse(written)).split(part)).toHaveLength(count + 1)
     expect(new Set(written.match(/\r?\n/g))).toEqual(new Set([newline]))
