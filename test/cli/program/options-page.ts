@@ -1,11 +1,10 @@
 import { COMMANDS } from '../../../src/cli/shell/examples.ts'
-import { hasSetting } from '../../../src/cli/shell/declared-option.ts'
-import { programForTest, zktune } from '../zktune.ts'
+import { zktune } from '../zktune.ts'
 
 const INTRODUCTION = `# Options and exit codes
 
 Each option is listed once: under its command, or under [shared options](#shared-options) if several commands have it.
-The meaning or the default of a shared option can differ between commands. \`zktune COMMAND --help-all\` prints all options of one command.
+The commands after "Also in" have the option with another meaning or default. \`zktune COMMAND --help-all\` prints all options of one command.
 
 `
 
@@ -16,18 +15,17 @@ const GENERAL = `
 |---|---|
 | 0 | done |
 | 1 | the work failed, or \`lint\` or \`doctor\` found something |
-| 2 | wrong usage or configuration; nothing was started |
+| 2 | wrong usage or configuration, or a configuration file cannot be read; nothing was started |
 | 3 | \`compare --fail-on worse\`: a metric is worse; \`fsck\`: damaged data; \`verify\`: a guarantee is broken, or the rehearsal failed |
 | 4 | \`compare --fail-on inconclusive\`: a metric has no verdict; \`verify\`, \`doctor\`: undecided |
 | 99 | a \`--threshold\` failed |
-| 130 | interrupted by Ctrl-C |
+| 130 | interrupted by Ctrl-C; a measurement prints its partial results |
 
-The section of each command says what these codes mean for that command.
+The section of a command lists only the codes that have a more specific meaning there.
 
 ## Values
 
-Flags and the keys of profiles take the same spellings, in any letter case, with or without a space before the unit. Settings of ZooKeeper
-are written as in \`zoo.cfg\`.
+Write the values of flags as in this table. Letter case does not matter, and a space before the unit is optional.
 
 | kind | examples | note |
 |---|---|---|
@@ -38,9 +36,8 @@ are written as in \`zoo.cfg\`.
 | percentage | \`5%\`, \`5\`, \`0.1%\` | a number below 1 needs its sign; \`--reads 0.8\` is 0.8 %, with a warning |
 | condition | \`'p99<20ms'\`, \`'write p99<20ms'\`, \`'p(99.9)<1s'\`, \`'throughput>5k'\` | in quotes, because a shell reads \`<\` and \`>\` |
 
-\`zktune bench zoo.cfg\` is \`zktune bench --config zoo.cfg\`, and \`zktune bench medium-cluster\` is \`zktune bench --profile medium-cluster\`.
-\`--format json\` is \`--json\`, and so on for the other formats.
-\`-p\` is \`--profile\` (\`--port\` in \`up -p 2190\`), \`-d\` is \`--duration\`, and \`-o\` is \`--output\`, or else \`--export\`. \`-o json\` is \`--format json\`.
+You can leave out \`--config\` and \`--profile\`, as in \`zktune bench zoo.cfg\` and \`zktune bench medium-cluster\`. The short forms are \`-p\`
+for \`--profile\`, \`-d\` for \`--duration\`, and \`-o\` for \`--output\` or \`--export\`.
 
 ## Defaults from files and the environment
 
@@ -59,29 +56,9 @@ heap=1GiB
 warmup=5s
 \`\`\`
 
-These options work only on the command line:
-
-${flagsOnly()}
-\`--verbose\` and \`--print-config\` show where each value came from. \`zktune completion bash|zsh|fish\` prints a completion script.
+Some options, such as \`--accept\` and \`--allow-remote-writes\`, work only on the command line. zktune reports an error if it finds one
+in the file. \`--print-config\` shows where each value came from.
 `
-
-/** A flag that another command reads from a file is named with that exception. */
-function flagsOnly(): string {
-  const all = programForTest().commands.flatMap((command) => command.options.map((option) => ({ command, option })))
-  const names = new Set(
-    all.flatMap(({ option }) => (hasSetting(option) || option.long === '--help-all' ? [] : (option.long ?? []))),
-  )
-  const exceptionOf = (name: string): string =>
-    all
-      .filter(({ option }) => option.long === name && hasSetting(option))
-      .map(({ command }) => command.name())
-      .join(', ')
-  const lines = grouped([...names].sort(), exceptionOf).map((same) => {
-    const others = exceptionOf(same[0])
-    return `- ${same.map((name) => `\`${name}\``).join(', ')}${others === '' ? '' : ` (except in ${others})`}\n`
-  })
-  return lines.join('')
-}
 
 const GLOBAL = 'For every command'
 
@@ -101,7 +78,14 @@ interface Use {
 }
 
 /** The general table of exit codes says as much. */
-const USUAL_EXIT = /^(?:success|invalid usage(?: or configuration; nothing was started)?|interrupted \(Ctrl-C\))$/
+const USUAL_EXIT = new Set([
+  'success',
+  'invalid usage',
+  'invalid usage or configuration; nothing was started',
+  'invalid usage, or a file cannot be read',
+  'interrupted (Ctrl-C)',
+  'interrupted (Ctrl-C); partial results are printed',
+])
 
 /** docs/reference/options.md, from the help of every command. */
 export async function optionsPage(): Promise<string> {
@@ -173,7 +157,7 @@ function commandText(name: string, help: string, own: readonly Use[]): string {
   const about = /^Usage: .+\n\n([^]+?)\n\n/m.exec(help)?.[1]?.replaceAll('\n', ' ') ?? ''
   const rowsOf = (wanted: string) => sectionsOf(help).find(({ title }) => title === wanted)?.rows ?? []
   const options = own.map(({ syntax, meaning }) => [syntax, meaning] as const)
-  const exits = rowsOf('Exit codes').filter(([, meaning]) => !USUAL_EXIT.test(meaning))
+  const exits = rowsOf('Exit codes').filter(([, meaning]) => !USUAL_EXIT.has(meaning))
   return `\n## ${name}\n\n\`${usage}\`\n\n${about}\n${table('Option', options)}${table('Exit code', exits)}`
 }
 
