@@ -86,3 +86,14 @@ test('a heap is not far too large while the watches are unknown', async () => {
   expect(await said(/(far larger)/, 'doctor', folder)).toBeUndefined()
   expect(await recommended(folder, '--from', join(folder, 'mntr.txt'))).not.toHaveProperty(['jvm.heapMiB'])
 })
+
+test.each([
+  ['small', 300_000 * 200, '65536'],
+  ['large', 300_000 * 2_000, '131072'],
+])('fewer snapshots of %s znodes get the same limit on log files', async (_, dataBytes, limitKib) => {
+  const files = { 'compose.yaml': compose('4g', '8g'), 'mntr.txt': mntr(300_000, dataBytes, 0) }
+  const folder = folderWith({ ...files, 'zk.log': line(1, 1, 'Too busy to snap, skipping') })
+  expect(await said(/txnLogSizeLimitInKb=(\d+)/, 'doctor', folder)).toBe(limitKib)
+  const facts = ['--from', join(folder, 'mntr.txt'), '--average-writes', '2000']
+  expect(await recommended(folder, ...facts)).toMatchObject({ txnLogSizeLimitInKb: limitKib })
+})

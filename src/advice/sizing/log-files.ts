@@ -1,11 +1,12 @@
 /** A longer log needs a limit on its files, or one follower that returns can stall or kill the leader. See `catch-up`. */
 import { MIB } from '../../base/kernel/units.ts'
+import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
-import type { Facts } from '../../config/production/production.ts'
+import { stated, type Facts } from '../../config/production/production.ts'
 import { catchUpHeapBytes, catchUpOf, FILE_READ_MAX_MS } from './catch-up.ts'
-import { snapshotLimitsIn } from './demand.ts'
+import { snapshotLimitsIn, treeIn } from './demand.ts'
 import { heapBytesIn, machineMemoryMiB } from './limits.ts'
-import { heapFor, heapWithin, isHeapTooSmall } from './memory.ts'
+import { heapFor, heapWithin, isHeapTooSmall, LIVE_SHARE_MAX } from './memory.ts'
 import { needsOf } from './needs.ts'
 import {
   FILE_LIMIT_KEY,
@@ -16,12 +17,13 @@ import {
   type SizedKey,
   type SizedSetting,
 } from './provision.ts'
-import { defaultNumber } from '../../config/catalogue/catalogue.ts'
+import { isWriteSizeKnown } from './size-evidence.ts'
 
 /** The largest first. With the default `preAllocSize`, the first one needs no further line. */
 const FILE_LIMITS_KIB = [131_072, 65_536, 32_768, 16_384] as const
 /** A lower limit starts a new file with nearly every write. */
 const LIMIT_PER_PREALLOCATION = 2
+const LARGE_WRITE_BYTES = 16 * 1_024
 /** Without `txnLogSizeLimitInKb`, only a lower `snapCount` bounds a file. The largest first. */
 const SNAP_COUNTS = [750, 500, 400, 300, 200, 150, 100, 75, 50, 30, 20, 15, 10, 5, 2, 1].map(
   (thousands) => 1_000 * thousands,
@@ -45,6 +47,16 @@ export function isCatchUpHarmless(facts: Facts, provision: Provision): boolean {
   const grownBytes = isHeapTooSmall(mostBytes, liveBytes) ? heapFor(liveBytes) : Math.min(mostBytes, heapFor(liveBytes))
   const heapBytes = isHeapTooSmall(ownBytes, liveBytes) ? Math.max(ownBytes, grownBytes) : ownBytes
   return catchUp.fileReadMs <= FILE_READ_MAX_MS && !isHeapTooSmall(heapBytes, liveBytes, catchUpHeapBytes(catchUp))
+}
+
+/** Errs on the safe side: unknown writes fill any log file, and an unknown tree fills its share of the heap. */
+export function withWorstUnknowns(facts: Facts, provision: Provision): Facts {
+  const isTreeKnown = treeIn(facts) !== null || facts.liveHeapBytes !== undefined
+  return {
+    ...facts,
+    ...(!isWriteSizeKnown(facts) && { transactionBytes: stated(LARGE_WRITE_BYTES, '') }),
+    ...(!isTreeKnown && { liveHeapBytes: stated(LIVE_SHARE_MAX * heapBytesIn(provision), '') }),
+  }
 }
 
 export function hasFileLimitNearPreallocation(provision: Provision): boolean {

@@ -22,9 +22,25 @@ describe('a full heap', () => {
     })
   })
 
+  test('warns about preAllocSize unless the files show it, and then uses twice that value', async () => {
+    const lines = [info(10, 3, FROM_LOG), ...FULL_HEAP]
+    expect((await firstOf(lines)).fix?.join(' ')).toContain('If your preAllocSize is above half')
+    const servers = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`)
+    const zooCfg = [
+      'dataDir=/srv/zk',
+      'clientPort=2181',
+      'initLimit=10',
+      'syncLimit=5',
+      'preAllocSize=131072',
+      ...servers,
+    ]
+    const { incidents } = await diagnosisOf({ 'zk.log': lines, 'zoo.cfg': zooCfg, 'java.env': 'ZK_SERVER_HEAP=4096' })
+    expect(incidents[0]?.fix.join(' ')).toMatch(/txnLogSizeLimitInKb=262144 on every server(?!.*If your preAllocSize)/)
+  })
+
   test('of 256 MiB gets smaller files, and a smaller preallocation with them', async () => {
     const lines = [info(0, 3, 'Server environment:os.memory.max=256MB'), info(10, 3, FROM_LOG), ...FULL_HEAP]
-    expect((await firstOf(lines)).changes).toEqual(['txnLogSizeLimitInKb=32768', 'preAllocSize=16384'])
+    expect((await firstOf(lines)).changes).toEqual(['txnLogSizeLimitInKb=65536', 'preAllocSize=32768'])
   })
 
   test('on 3.5 gets a lower snapCount', async () => {

@@ -1,4 +1,8 @@
 /** The troubles of a log that is too long or too short between two snapshots. */
+import { treeIn } from '../../../advice/sizing/demand.ts'
+import { smallerLogFiles, withWorstUnknowns } from '../../../advice/sizing/log-files.ts'
+import { provisionOf } from '../../../advice/sizing/provision-of.ts'
+import { FILE_LIMIT_KEY, HEAP_KEY, settingIn, withEdits } from '../../../advice/sizing/provision.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import { ignoredBy } from '../../../config/catalogue/known-since.ts'
@@ -6,11 +10,8 @@ import { NO_TIME, type SignalEvent } from '../../inputs/observations.ts'
 import { isLater, largest, only, type EvidenceSet, type RaisedValue } from '../evidence-set.ts'
 import type { RuleInput, RuleMatch } from '../rule.ts'
 
-const FILE_LIMIT = 'txnLogSizeLimitInKb'
-/** The largest first. */
-const FILE_LIMITS_KIB = [131_072, 65_536, 32_768, 16_384] as const
-/** The leader copies a whole file into its heap, beside the tree. */
-const FILE_SHARE_OF_HEAP = 1 / 8
+/** A log can report other values than the files have. */
+const LOG_KEYS = [HEAP_KEY, FILE_LIMIT_KEY, 'preAllocSize', 'snapCount'] as const
 /** A heap fills within this time after the start of a catch-up. */
 const CATCH_UP_MS = 120_000
 const SNAP_COUNT = { factor: 5, max: 1_000_000 }
@@ -19,30 +20,41 @@ const BESIDE_SNAPSHOT_SYNC_MS = 2_000
 /** A follower logs this when it begins to take the writes that it has missed. */
 const DIFF_START = 'Getting a diff from the leader'
 
-type LimitFact = 'limitKib' | 'stepKib' | 'lacksLimit'
+type LimitFact = 'limitKib' | 'stepKib' | 'lacksLimit' | 'isStepUnknown'
 
-/** A smaller limit needs a smaller `preAllocSize`, or each write starts a new file. */
-function fileLimitOf(evidence: EvidenceSet): {
+/**
+ * The limit that `recommend` writes for the same facts. A smaller limit needs a smaller `preAllocSize`.
+ *
+ * @param snapCount the new value in the same fix; null: the log files have already filled a heap
+ */
+function fileLimitOf(
+  evidence: EvidenceSet,
+  snapCount: number | null,
+): {
   facts: Record<LimitFact, number | boolean>
   changes: readonly RaisedValue[]
 } {
-  const { release } = evidence
-  if (release !== null && ignoredBy(FILE_LIMIT, release) !== null)
-    return { facts: { limitKib: false, stepKib: false, lacksLimit: true }, changes: [] }
-  const mostKib = 1_024 * FILE_SHARE_OF_HEAP * (evidence.setting('jvm.heapMiB') ?? Infinity)
-  const limitKib = FILE_LIMITS_KIB.find((each) => each <= mostKib) ?? FILE_LIMITS_KIB[3]
-  const ownKib = evidence.setting(FILE_LIMIT)
-  if (ownKib !== null && ownKib > 0 && ownKib <= limitKib)
-    return { facts: { limitKib: false, stepKib: false, lacksLimit: false }, changes: [] }
-  const ownStepKib = evidence.setting('preAllocSize')
-  const stepKib = (ownStepKib ?? defaultNumber('preAllocSize')) > limitKib / 2 && limitKib / 2
-  return {
-    facts: { limitKib, stepKib, lacksLimit: false },
-    changes: [
-      { key: FILE_LIMIT, from: ownKib, to: limitKib },
-      ...(stepKib === false ? [] : [{ key: 'preAllocSize', from: ownStepKib, to: stepKib }]),
-    ],
-  }
+  const { release, sizing } = evidence
+  if (release !== null && ignoredBy(FILE_LIMIT_KEY, release) !== null)
+    return { facts: { limitKib: false, stepKib: false, lacksLimit: true, isStepUnknown: false }, changes: [] }
+  const production = sizing?.production ?? {}
+  const inForce = LOG_KEYS.flatMap((key) => {
+    const value = (key === 'snapCount' ? snapCount : null) ?? evidence.setting(key)
+    return value === null ? [] : { key, to: String(value) }
+  })
+  const provision = withEdits(sizing?.provision ?? provisionOf(null, production), inForce)
+  const facts =
+    snapCount === null || treeIn(production) === null ? withWorstUnknowns(production, provision) : production
+  const changes = smallerLogFiles(facts, provision).map(({ key, to }) => ({
+    key,
+    from: evidence.setting(key),
+    to: Number(to),
+  }))
+  const valueOf = (wanted: string): number | false => changes.find(({ key }) => key === wanted)?.to ?? false
+  const limitKib = changes.length > 0 && (valueOf(FILE_LIMIT_KEY) || settingIn(provision, FILE_LIMIT_KEY))
+  const stepKib = valueOf('preAllocSize')
+  const isStepUnknown = limitKib !== false && stepKib === false && !provision.hasFiles
+  return { facts: { limitKib, stepKib, lacksLimit: false, isStepUnknown }, changes }
 }
 
 /** Leaves the error to the rule for a full heap if the log files are small already. */
@@ -54,7 +66,7 @@ export function catchUpHeap({ evidence, open }: RuleInput): RuleMatch<LimitFact 
     const start = catchUpBefore(evidence, error)
     return start === undefined ? [] : [[start, error] as const]
   })
-  const { facts, changes } = fileLimitOf(evidence)
+  const { facts, changes } = fileLimitOf(evidence, null)
   if (pairs.length === 0 || (changes.length === 0 && facts.lacksLimit === false)) return null
   const causes = evidence.explain([...new Set(pairs.flat())])
   // Collections that free nothing are a part of the same trouble.
@@ -81,12 +93,17 @@ export function frequentSnapshots({ evidence, open }: RuleInput): RuleMatch<Limi
   const from = evidence.setting('snapCount')
   const own = from ?? defaultNumber('snapCount')
   const to = Math.min(SNAP_COUNT.max, Math.max(defaultNumber('snapCount'), SNAP_COUNT.factor * own))
-  const { facts, changes } = fileLimitOf(evidence)
+  const { facts, changes } = fileLimitOf(evidence, to)
   const isRaised = to > own && facts.lacksLimit === false
   const longest = largest(syncs)
   return {
     causes: [...causes, ...syncs],
     changes: isRaised ? [{ key: 'snapCount', from, to }, ...changes] : [],
-    facts: { ...facts, snapCount: isRaised && to, longest: longest && durationText(longest.amount, 2) },
+    facts: {
+      ...facts,
+      isStepUnknown: isRaised && facts.isStepUnknown,
+      snapCount: isRaised && to,
+      longest: longest && durationText(longest.amount, 2),
+    },
   }
 }

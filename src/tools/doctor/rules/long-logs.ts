@@ -2,6 +2,12 @@
 import { catchUpHeap, frequentSnapshots } from '../matchers/long-logs.ts'
 import { EXIT_EFFECTS, LASTING_MS, rule } from '../rule.ts'
 
+/** No log shows `preAllocSize`. */
+const CHECK_STEP = {
+  isStepUnknown:
+    'If your preAllocSize is above half of that limit, lower it to half. Otherwise each write can start a new log file.',
+}
+
 export const CATCH_UP_HEAP = rule({
   kind: 'catch-up-heap',
   needs: ['server INFO'],
@@ -31,6 +37,7 @@ export const CATCH_UP_HEAP = rule({
         'Halve snapCount until a log file is smaller than an eighth of the heap. This release has no txnLogSizeLimitInKb.',
       else: 'Set {txnLogSizeLimitInKb=limitKib}[ and preAllocSize={stepKib}] on every server. Followers then get a snapshot in place of a long log. Before ZooKeeper 3.6, lower snapCount instead.',
     },
+    CHECK_STEP,
     'The large file stays. So also set snapshotSizeFactor=-1 on the other servers, with which the leader sends a snapshot. Then start the follower, and remove that line again.',
     'If the heap is also full without a catch-up, raise -Xmx. zktune recommend --quick calculates both.',
   ],
@@ -62,6 +69,7 @@ export const FREQUENT_SNAPSHOTS = rule({
         'Set {snapCount=snapCount}[, together with txnLogSizeLimitInKb={limitKib}][ and preAllocSize={stepKib}]. Without a limit on log files (from ZooKeeper 3.6), a follower that returns can fill the heap of the leader. Restarts and elections then take longer.',
       else: 'snapCount is high already. Check that snapSizeLimitInKb does not start the snapshots, and that the disk is fast enough.',
     },
+    CHECK_STEP,
     'Put the transaction log (dataLogDir) on its own disk. Copy the logs as "zktune explain dataLogDir" says: without them, the writes since the last snapshot are lost.',
   ],
   collect: ['ls -l of version-2, for the size and the times of the snapshots'],
