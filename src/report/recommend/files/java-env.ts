@@ -1,5 +1,6 @@
 import { MIB } from '../../../base/kernel/units.ts'
-import { HEAP_DEFAULT_MIB, jvmFlags } from '../../../plan/model/jvm-options.ts'
+import { HEAP_DEFAULT_MIB, heapOf } from '../../../plan/model/heap.ts'
+import { jvmFlags } from '../../../plan/model/jvm-options.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { JvmOptions } from '../../../config/deployment/jvm-options.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
@@ -34,9 +35,10 @@ export function calculatedHeap(sizing: Sizing | null): HeapAdvice | null {
 }
 
 /** The heap for new servers: the calculated one, unless the trials had more. */
-export function recommendedHeap({ recommendedPlan: { apache }, sizing }: MeasuredRecommendation): HeapAdvice {
+export function recommendedHeap({ recommendedPlan, sizing }: MeasuredRecommendation): HeapAdvice {
   const advice = calculatedHeap(sizing) ?? DEFAULT_HEAP
-  const measuredMiB = Math.round((apache?.heapBytes ?? 0) / MIB)
+  const { kind, bytes } = heapOf(recommendedPlan)
+  const measuredMiB = kind === 'stated' ? Math.round(bytes / MIB) : 0
   return measuredMiB > advice.heapMiB ? { heapMiB: measuredMiB, why: 'as measured' } : advice
 }
 

@@ -3,6 +3,7 @@ import { MIB } from '../../../base/kernel/units.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { engineSupport } from '../../../config/catalogue/engine-support.ts'
 import { ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
+import { heapOf } from '../../../plan/model/heap.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import { findCost } from '../../../harness/measure/costs/cost-metrics.ts'
 import { candidateOf, type Candidate } from '../candidates/candidate.ts'
@@ -72,6 +73,7 @@ export function testedSettings(recommendation: MeasuredRecommendation): SettingV
   const { plan } = recommendation
   const changes = listedChanges(recommendation)
   if (changes.some((change) => isOfMembers(change) || ['security', 'dataLogDir'].includes(change.key))) return null
+  const heap = heapOf(plan)
   const isTested = ({ key, to, source }: ListedChange): boolean => {
     // All trials have the fixes of lint, the pins, room for their connections, and as much heap as they need and get.
     if (source === 'fix' || source === 'pin' || key.endsWith('Cnxns')) return false
@@ -81,7 +83,8 @@ export function testedSettings(recommendation: MeasuredRecommendation): SettingV
     if (source === 'lint' && !affectsFigures(key)) return false
     if (appliedGains(recommendation).some(({ candidate }) => key in candidate.settings)) return true
     if (!isJvmKey(key)) return findKnob(key) !== null && (plan.engine === 'apache' || engineSupport(key).honoured)
-    const isLarger = key === 'jvm.heapMiB' && source !== 'search' && Number(to) * MIB >= (plan.apache?.heapBytes ?? 0)
+    const isLarger =
+      key === 'jvm.heapMiB' && source !== 'search' && (heap.kind !== 'stated' || Number(to) * MIB >= heap.bytes)
     return plan.engine === 'apache' && !isLarger
   }
   return Object.fromEntries(changes.filter(isTested).map(({ key, to }) => [key, to ?? '']))
