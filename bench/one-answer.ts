@@ -1,10 +1,10 @@
 /**
  * Checks that `bench`, `compare` and `recommend` report the same capacity for a file, and that the load generator in C confirms it.
  *
- *   npm run bench -- one-answer [--engine apache] [--files plain,high-limit] [--tools bench,c] [--rounds 3] [--whole] [--log FILE]
+ *   npm run bench -- one-answer [--engine apache] [--files plain,high-limit] [--tools bench,c] [--rounds 3] [--log FILE]
  *
- * The tools take turns, because the speed of a machine drifts. `compare` gets two files at a time, and stops after one pair unless
- * `--whole` is given. `recommend` stops after its baseline. With `--log`, several shorter calls add up to one table.
+ * The tools take turns, because the speed of a machine drifts. `compare` gets two files at a time.
+ * `recommend` stops after its baseline. With `--log`, several shorter calls add up to one table.
  *
  * PASS when the medians of the three commands are within 15 % of each other, and the generator in C gets at most 25 % more than any.
  */
@@ -57,7 +57,6 @@ const { values } = parseArgs({
     files: { type: 'string', default: Object.keys(FILES).join() },
     tools: { type: 'string', default: [...COMMANDS, 'c'].join() },
     rounds: { type: 'string', default: '3' },
-    whole: { type: 'boolean', default: false },
     log: { type: 'string' },
   },
 })
@@ -107,7 +106,7 @@ function byBench(file: string, engine: Engine): Measured {
 
 function byCompare(one: string, other: string, engine: Engine): readonly Measured[] {
   const words = ['compare', pathOf(one), pathOf(other), '--engine', engine, '--no-results', '--json']
-  const output = execFileSync(process.execPath, [MAIN, ...words, ...(values.whole ? [] : ['--pairs', '1'])], {
+  const output = execFileSync(process.execPath, [MAIN, ...words], {
     encoding: 'utf8',
     stdio: 'pipe',
     maxBuffer: Infinity,
