@@ -33,7 +33,7 @@ export function addFileCommands({ program, shell, onDone }: ProgramContext): voi
     .command('diff')
     .summary('Compare files, running servers, metrics or releases.')
     .description(
-      'Compare two files, a file or a recommendation with running servers, two files of inspect --save, or two releases.',
+      'Show how two configurations differ. Each can be a file, a recommendation or running servers. It also compares two releases, or two files of inspect --save.',
     )
     .argument('[a]', 'zoo.cfg, output folder of recommend, or file of inspect --save; - reads stdin')
     .argument(
