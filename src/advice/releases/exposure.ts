@@ -77,7 +77,7 @@ const CONDITIONS: Readonly<Record<Condition, ConditionTest>> = {
   compression: {
     text: 'compressed snapshots',
     needs: ['snapshot.compression.method'],
-    holds: (server) => ['gz', 'snappy'].includes(server.written('snapshot.compression.method')?.toLowerCase() ?? ''),
+    holds: (server) => server.compressesSnapshots,
   },
   'host-names': {
     text: 'host names in the server lines',

@@ -89,6 +89,7 @@ export function provisionOf(
     hasQuorumGroups: view.family('group.').length > 0,
     ...(view.whyListUnknown === null &&
       view.voters.some((line) => sharesMachine(line, view.voters)) && { sharesMachine: true }),
+    ...(view.compressesSnapshots && { hasCompression: true }),
     ...(view.files.made?.isInHbaseJvm === true && { isInHbase: true }),
     tolerate: stated.tolerate,
   }

@@ -366,6 +366,10 @@ export class ServerView {
     return voters > 1 || (voters === 1 && !this.isTrue('standaloneEnabled'))
   }
 
+  get compressesSnapshots(): boolean {
+    return ['gz', 'snappy'].includes(this.written('snapshot.compression.method')?.toLowerCase() ?? '')
+  }
+
   /** The number in myid; null when it is not known. */
   get id(): number | null {
     const [first = ''] = this.myid?.text.reveal().split(/\r\n|\n|\r/) ?? []

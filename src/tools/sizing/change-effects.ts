@@ -17,14 +17,24 @@ export interface Outcome {
 /** A smaller difference is within the error of the calculation. */
 const NOTED_RATIO = 1.3
 const NOTED_REPLAY_MS = 500
+const NOTED_WAIT_MS = 200
 
 /** Such as `heap 1 GiB instead of 25 GiB`. @param except the keys that another sentence covers */
 export function sizeClauses(before: Outcome, after: Outcome, except: readonly string[] = []): readonly string[] {
-  return before.sizes.flatMap(({ key, calculated }) => {
-    const next = after.sizes.find((size) => size.key === key)?.calculated ?? null
-    if (except.includes(key) || calculated === null || next === null || next === calculated) return []
-    return `${sizeName(key)} ${sizeValue(key, next)} instead of ${sizeValue(key, calculated)}`
+  return before.sizes.flatMap((size) => {
+    const { key } = size
+    const needed = neededOf(size)
+    const next = neededOf(after.sizes.find((each) => each.key === key))
+    if (except.includes(key) || needed === null || next === null || next === needed) return []
+    return `${sizeName(key)} ${sizeValue(key, next)} instead of ${sizeValue(key, needed)}`
   })
+}
+
+/** The calculated size has a margin for growth. A server does not need that margin if the files keep a lower size. */
+function neededOf(size: CalculatedSize | undefined): number | null {
+  if (size === undefined || size.calculated === null) return null
+  const { today, calculated, verdict, proposal } = size
+  return today === null || verdict === 'too-small' || proposal !== undefined ? calculated : Math.min(today, calculated)
 }
 
 export function needsText(clauses: readonly string[]): string {
@@ -42,7 +52,7 @@ export function cureText(
   const next = after.prediction
   const [peakBytes = 0, nextPeakBytes = 0] = [recovery, next.recovery].map(({ catchUp }) => catchUpHeapBytes(catchUp))
   const addedMs = next.recovery.longestReplayMs - recovery.longestReplayMs
-  const waitMs = next.recovery.catchUp?.readMs ?? 0
+  const [waitMs = 0, nextWaitMs = 0] = [recovery, next.recovery].map(({ catchUp }) => catchUp?.readMs)
   const replay =
     addedMs >= NOTED_REPLAY_MS
       ? `, so a restart takes up to ${durationText(addedMs, 1)} longer at an assumed speed`
@@ -55,7 +65,8 @@ export function cureText(
       `A catch-up then takes at most ${insteadOf(sizeText(nextPeakBytes), sizeText(peakBytes))} of heap.`,
     needsText(sizeClauses(before, after, [PURGE_KEY, ...except])),
     `The cost: ${cost}${replay}.`,
-    addedMs > 0 && waitMs > 0 && `When a follower returns, clients wait up to ${durationText(waitMs, 1)}.`,
+    nextWaitMs - waitMs >= NOTED_WAIT_MS &&
+      `When a follower returns, clients wait up to ${insteadOf(durationText(nextWaitMs, 2), durationText(waitMs, 2))}.`,
     name !== SMALLER_LOG_FILES.name && changes.some(({ key }) => key === FILE_LIMIT_KEY) && FILE_LIMIT_NOTE,
   ]
     .filter((sentence) => sentence !== false && sentence !== '')

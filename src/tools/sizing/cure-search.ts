@@ -109,7 +109,7 @@ function neededIn(key: ResourceKey, { prediction }: SizingState): number {
 }
 
 /** Without the rounding of `Limit.needed`. */
-function usedBytes(key: ResourceKey, state: SizingState): number {
+export function usedBytes(key: ResourceKey, state: SizingState): number {
   const { heap, disk } = state.prediction
   if (key === HEAP_KEY) return (heap?.liveBytes ?? 0) + (heap?.catchUpBytes ?? 0)
   return disk.kept === null ? GIB * neededIn(key, state) : keptBytesOn(key, disk.kept, state.provision)

@@ -7,7 +7,7 @@ import { HEAP_KEY, LOG_VOLUME_KEY, withValues } from '../../advice/sizing/provis
 import { stateOf, type CalculatedSize, type SizingState } from './advice.ts'
 import type { Outcome } from './change-effects.ts'
 import type { CureChoice } from './cure-choice.ts'
-import { isLacking, resourceKeysOf, type ResourceKey } from './cure-search.ts'
+import { isLacking, resourceKeysOf, usedBytes, type ResourceKey } from './cure-search.ts'
 import type { Resized } from './resizing.ts'
 import { MEMORY_KEY } from '../../config/deployment/limit-edits.ts'
 
@@ -29,6 +29,8 @@ export interface AwaitedCures {
   readonly labels: readonly string[]
   /** With them, the servers need no more hardware. */
   readonly isEnough: boolean
+  /** The contents of the heap or volume with them, without a margin. */
+  readonly usedBytes: number
   /** The calculated sizes with them. */
   readonly sizes: readonly Pick<CalculatedSize, 'key' | 'calculated' | 'verdict'>[]
 }
@@ -53,13 +55,15 @@ export function shortagesOf(
       [key]: today.provision.values[key],
       [MEMORY_KEY]: today.provision.values[MEMORY_KEY],
     })
+    const cured = stateOf(today.production, today.provision, unchanged)
     return {
       key,
       filler,
       awaited: {
         names,
         labels: cures.map(({ label }) => label),
-        isEnough: !isLacking(key, stateOf(today.production, today.provision, unchanged)),
+        isEnough: !isLacking(key, cured),
+        usedBytes: usedBytes(key, cured),
         sizes: after.sizes.map((size) => ({ key: size.key, calculated: size.calculated, verdict: size.verdict })),
       },
     }

@@ -1,5 +1,5 @@
 /** The assumptions behind the calculated sizes. */
-import { ASSUMED_ZNODE_DATA_BYTES, treeIn } from '../../advice/sizing/demand.ts'
+import { ASSUMED_ZNODE_DATA_BYTES, dailyWriteRate, treeIn } from '../../advice/sizing/demand.ts'
 import type { Provision } from '../../advice/sizing/provision.ts'
 import { sizeText } from '../../base/text/numbers.ts'
 import { clientCount } from '../../config/production/derived-figures.ts'
@@ -23,7 +23,10 @@ export const UNSEEN_SETTINGS =
   'zktune has not seen your settings. Specify your zoo.cfg, Compose or Kubernetes file to get a diff.'
 
 /** The facts that were unknown, in sentences. Every answer shows them. */
-export function unknownsOf(production: Production, { values, isInHbase }: Provision): readonly string[] {
+export function unknownsOf(
+  production: Production,
+  { values, isInHbase, hasCompression }: Provision,
+): readonly string[] {
   if (isInHbase === true) return [IN_HBASE]
   const missing = missingDemand(production)
   const isPartlyKnown =
@@ -34,8 +37,19 @@ export function unknownsOf(production: Production, { values, isInHbase }: Provis
       `Unknown, and not counted: ${missing.join(', ')}. State them, or add --from with your servers or their mntr output.`,
     isPartlyKnown &&
       `The tree is known only in part, so zktune assumes ${sizeText(ASSUMED_ZNODE_DATA_BYTES)} for the path and value of a znode. Smaller znodes need more heap for the same data.`,
+    isWriteSizeAssumed(production) && 'zktune assumes that each write is as large as an average znode.',
+    hasCompression === true &&
+      production.snapshotBytes === undefined &&
+      treeIn(production) !== null &&
+      'The disk space ignores the compression of your snapshots. Add --from with a data folder for their real size.',
     values.size === null && 'The number of servers is unknown, so zktune assumes 3. State it with --servers.',
   ].filter((note) => note !== false)
+}
+
+function isWriteSizeAssumed(production: Production): boolean {
+  return (
+    treeIn(production) !== null && production.transactionBytes === undefined && (dailyWriteRate(production) ?? 0) > 0
+  )
 }
 
 /** They include the unknown facts. */

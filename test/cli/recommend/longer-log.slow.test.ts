@@ -106,6 +106,24 @@ test.each([
   expect((await quick(lines, flags)).screen).toMatch(title)
 })
 
+test('says the same about a volume before and after --accept, and names its assumption', async () => {
+  const facts = '--tree 1000000x500B --average-writes 2000 --volume 30GiB'
+  const before = await quick([], facts, 4_096)
+  const after = await quick([], `${facts} --accept fewer-snapshots`, 4_096)
+  expect(before.screen).toContain('With --accept fewer-snapshots, the files take about 18 GiB of your 30 GiB.')
+  expect(before.screen).toMatch(/When a follower returns, clients wait up to [\d.]+ instead of [\d.]+ s\./)
+  expect(after.screen).toMatch(/needs: volume 30 GiB instead of .* volume 30 GiB same not verified .* 18 GiB/)
+  for (const { screen } of [before, after]) expect(screen).toContain('each write is as large as an average znode')
+})
+
+test.each([
+  [['snapshot.compression.method=snappy'], true],
+  [[], false],
+])('says for %j that the disk space ignores compression: %s', async (lines, isSaid) => {
+  const { screen } = await quick(lines, '--tree 100000x500B --average-writes 100')
+  expect(screen.includes('ignores the compression')).toBe(isSaid)
+})
+
 test('takes the name of a measured change without trials, and says that its gain is not measured', async () => {
   const { edits, screen } = await quick([], '--accept no-worker-pools')
   expect(edits).toContain('+commitProcessor.numWorkerThreads=0')

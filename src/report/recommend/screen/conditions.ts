@@ -88,7 +88,7 @@ function unboundedLogWarnings(recommendation: Recommendation): readonly string[]
   if (sizing?.cures !== undefined || !changes.some(isRaised) || changes.some(({ key }) => key === FILE_LIMIT_KEY))
     return []
   return [
-    `This result has a longer log without a limit on its files. ${SMALLER_LOG_FILES.why} Run zktune recommend again with the new file, or add ${FILE_LIMIT_KEY}=${usualFileLimitKib()}.`,
+    `This result has a longer log without a limit on its files. ${SMALLER_LOG_FILES.why} Run zktune recommend again with the new file, or add ${FILE_LIMIT_KEY}=${usualFileLimitKib()}, or twice preAllocSize if that is more.`,
   ]
 }
 

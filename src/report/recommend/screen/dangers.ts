@@ -41,13 +41,18 @@ export function dangersOf({ trouble, releases, lint = [] }: Known, hasFixes = tr
 }
 
 /** Empty if there is nothing to check, or if a remedy for slow syncs already covers the disk. */
-export function sharedLogText({ sharedLog, remedies = [] }: Pick<Recommendation, 'sharedLog' | 'remedies'>): Text {
+export function sharedLogText(
+  { sharedLog, remedies = [] }: Pick<Recommendation, 'sharedLog' | 'remedies'>,
+  hasFix = true,
+): Text {
   if (sharedLog === undefined || remedies.some(({ name }) => name === 'faster-disk')) return ''
+  const shares = 'The transaction log shares a disk with the snapshots.'
+  if (!hasFix) return shares
   const { folder, isHere } = sharedLog
   const check = isHere
     ? [marked('command', `zktune disk ${folder}`), ' under load']
     : [marked('command', 'zktune disk .'), ` in ${folder ?? 'the data folder'} on a busy server`]
-  return words`The transaction log shares a disk with the snapshots. Run ${check}. If the p99 is above ${String(SLOW_SYNC_MS)} ms, move dataLogDir to its own disk.`
+  return words`${shares} Run ${check}. If the p99 is above ${String(SLOW_SYNC_MS)} ms, move dataLogDir to its own disk.`
 }
 
 /** @param further follows the findings */

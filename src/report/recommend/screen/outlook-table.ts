@@ -116,6 +116,8 @@ function sizeRow(size: OutlookSize, isCalculated: boolean): Row {
   const { key, today, recommended, isLowerBound, verdict, sources } = size
   const least = isLowerBound === true && today === null ? 'at least ' : ''
   const isAnswer = isCalculated && isLowerBound !== true && MAIN_SIZES.includes(key)
+  // A user who states a volume wants to know whether it fits.
+  const isAskedVolume = isAnswer && (key === VOLUME_KEY || key === LOG_VOLUME_KEY)
   return {
     name: sizeName(key),
     today: sizeValue(key, today),
@@ -125,7 +127,7 @@ function sizeRow(size: OutlookSize, isCalculated: boolean): Row {
         ? 'not verified'
         : [sizeVerdictText(size), verdict === 'too-small' && recommended !== today ? ' today' : ''],
     sources,
-    isEssential: (recommended !== today && (today !== null || isAnswer)) || verdict === 'too-small',
+    isEssential: (recommended === today ? isAskedVolume : today !== null || isAnswer) || verdict === 'too-small',
   }
 }
 

@@ -167,7 +167,7 @@ function screenWith(recommendation: Recommendation, parts: ScreenParts, detail: 
     lists.optional,
     measured && pricedChoices(measured),
     paragraph(doubtTexts(...(changed?.before.servers ?? []).map(({ knowledge }) => knowledge.image)).join(' ')),
-    leftFindings(recommendation, detail.hasFixes, sharedLogText(recommendation)),
+    leftFindings(recommendation, detail.hasFixes, sharedLogText(recommendation, detail.hasFixes)),
     measured && detail.hasLevers ? titled('In your clients', indented(2, list(clientLevers(measured), 2))) : null,
     group(
       running && runningSummary(recommendation, running),

@@ -6,7 +6,7 @@ import type { AwaitedCures, Shortage } from '../../../tools/sizing/shortages.ts'
 import { sizeName, sizeValue } from '../../../tools/sizing/size-text.ts'
 import { list, paragraph, type Document } from '../../document/document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
-import { awaitedShortages } from '../sizing/sizing-answer.ts'
+import { awaitedShortages, isVerified, usedText } from '../sizing/sizing-answer.ts'
 import { SERVER_GROUPS } from '../source-labels.ts'
 import { advisedOutlook, byWorstFinding, shownOutlook } from './advised-changes.ts'
 import { editItem } from './edit-item.ts'
@@ -83,11 +83,14 @@ function curedText(
   { key, awaited }: Shortage & { readonly awaited: AwaitedCures },
   { sizing }: Recommendation,
 ): string {
-  const [written, cured] = [sizing?.sizes ?? [], awaited.sizes].map((sizes) => sizes.find((size) => size.key === key))
-  const today = sizing?.sizes.find((size) => size.key === key)?.today ?? null
-  const result =
-    today !== null && cured?.verdict !== 'too-small'
-      ? `your ${sizeName(key)} of ${sizeValue(key, today)} is enough`
-      : `the ${sizeName(key)} needs ${sizeValue(key, cured?.calculated ?? null)}`
-  return `With ${ACCEPT_FLAG} ${awaited.names.join(',')}, ${result}. Otherwise it needs ${sizeValue(key, written?.calculated ?? null)}.`
+  const { today = null, calculated = null } = sizing?.sizes.find((size) => size.key === key) ?? {}
+  const cured = awaited.sizes.find((size) => size.key === key)
+  const name = sizeName(key)
+  const accepted = `With ${ACCEPT_FLAG} ${awaited.names.join(',')}`
+  const needed = sizeValue(key, calculated)
+  if (today === null || cured?.verdict === 'too-small')
+    return `${accepted}, the ${name} needs ${sizeValue(key, cured?.calculated ?? null)}. Otherwise it needs ${needed}.`
+  return isVerified(key, awaited)
+    ? `${accepted}, your ${name} of ${sizeValue(key, today)} is enough. Otherwise it needs ${needed}.`
+    : `${accepted}, ${usedText(key, awaited)} of your ${sizeValue(key, today)}. Otherwise the ${name} needs ${needed}.`
 }

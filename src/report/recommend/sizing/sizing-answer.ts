@@ -1,6 +1,7 @@
 /** The verdict on the sizes, as sentences without their full stops. */
 import { FILES_KEY, HEAP_KEY, PURGE_KEY } from '../../../advice/sizing/provision.ts'
 import { listed } from '../../../base/kernel/list-text.ts'
+import { sizeText } from '../../../base/text/numbers.ts'
 import { MEMORY_KEY } from '../../../config/deployment/limit-edits.ts'
 import type { CalculatedSize } from '../../../tools/sizing/advice.ts'
 import { PURGE_OFFER, MORE_MEMORY } from '../../../tools/sizing/larger-sizes.ts'
@@ -85,11 +86,19 @@ function awaitedText({ key, filler, awaited }: Shortage & { readonly awaited: Aw
   if (awaited.isEnough && memory !== null)
     return `${subject} need more than your ${sizeValue(MEMORY_KEY, memory.statedMiB)} of memory unless you accept ${cures}`
   if (awaited.isEnough && key !== HEAP_KEY) return `${fills} unless you accept ${cures}`
-  const needed =
-    awaited.isEnough && today !== null
-      ? 'it is enough'
-      : `it needs ${sizeValue(key, awaited.sizes.find((size) => size.key === key)?.calculated ?? null)}`
-  return `${fills}: if you accept ${cures}, ${needed}${awaited.isEnough && today !== null ? '' : ` instead of ${sizeValue(key, calculated)}`}`
+  if (awaited.isEnough && today !== null)
+    return `${fills}: if you accept ${cures}, ${isVerified(key, awaited) ? 'it is enough' : usedText(key, awaited)}`
+  const needed = sizeValue(key, awaited.sizes.find((size) => size.key === key)?.calculated ?? null)
+  return `${fills}: if you accept ${cures}, it needs ${needed} instead of ${sizeValue(key, calculated)}`
+}
+
+/** False if the size with the cures rests on an assumed fact, so that no text may call it enough. */
+export function isVerified(key: Shortage['key'], { sizes }: AwaitedCures): boolean {
+  return sizes.some((size) => size.key === key && size.verdict !== 'unknown')
+}
+
+export function usedText(key: Shortage['key'], { usedBytes }: AwaitedCures): string {
+  return `${key === HEAP_KEY ? 'the data takes' : 'the files take'} about ${sizeText(usedBytes)}`
 }
 
 /** @param except other sentences cover these sizes */

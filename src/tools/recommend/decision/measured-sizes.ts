@@ -15,7 +15,7 @@ export function withMeasuredSizes(
   if (!hasWholeTree || today?.survey === undefined || treeIn(production) === null) return provision
   const { 'heap.live': liveBytes, 'snapshot.size': snapshotBytes } = today.survey.metrics
   // Generated values do not compress like the user's.
-  const isCompressed = server !== null && (viewOf(server).written('snapshot.compression.method') ?? '') !== ''
+  const isCompressed = server !== null && viewOf(server).compressesSnapshots
   return {
     ...provision,
     measured: {

@@ -1,5 +1,6 @@
 /** The sizes with which the failures run. Both sides of a change get the same ones. */
 import { transactionBytesIn } from '../../../../advice/sizing/demand.ts'
+import { longestLogTransactions } from '../../../../advice/sizing/snapshot-model.ts'
 import { defaultNumber } from '../../../../config/catalogue/catalogue.ts'
 import { ignoredBy } from '../../../../config/catalogue/known-since.ts'
 import type { ServerView } from '../../../../config/deployment/server-view.ts'
@@ -63,7 +64,8 @@ export function failureLoadOf({ production, state, voters }: RunPlan, views: rea
 /** Source: SyncRequestProcessor.shouldSnapshot, FileTxnLog.commit and ZKDatabase.getProposalsFromTxnLog. */
 export function longestLogOf(view: ServerView, { writeBytes, snapshotBytes }: FailureLoad): LongestLog {
   const writesIn = (bytes: number): number => Math.floor(bytes / (writeBytes + WRITE_HEAD_BYTES))
-  const whole = Math.min(limitOf('snapCount', view), writesIn(limitOf('snapSizeLimitInKb', view) * KIB))
+  const limits = { snapCount: limitOf('snapCount', view), snapSizeLimitBytes: limitOf('snapSizeLimitInKb', view) * KIB }
+  const whole = Math.floor(longestLogTransactions(writeBytes + WRITE_HEAD_BYTES, limits))
   const fileBytes = logFileLimitBytes(view)
   if (fileBytes === Infinity) return { whole, sent: whole }
   // The limits count the padding of a file, and the leader leaves out the first file.
