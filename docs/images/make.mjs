@@ -17,6 +17,8 @@ try {
   await tab.screenshot({ path: fileURLToPath(new URL('report.png', import.meta.url)) })
   await tab.goto(pathToFileURL(sweepPage).href)
   const chart = tab.locator('figure').first()
+  // The longest label of an axis can reach beyond the figure.
+  await chart.evaluate(({ style }) => (style.padding = '12px'))
   await chart.screenshot({ path: fileURLToPath(new URL('sweep.png', import.meta.url)) })
 } finally {
   await browser.close()
