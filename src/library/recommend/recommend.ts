@@ -21,6 +21,7 @@ import { openHosts } from '../plan/plan-hosts.ts'
 import { rehearseAdvice } from './change-rehearsal.ts'
 import { refuseUnsavedCluster, requestAndFacts } from './cluster-request.ts'
 import { measureLoad } from './load-evidence.ts'
+import { withoutNeedlessRepairs } from './needless-repairs.ts'
 import { withExposedBugs, withSafeRelease } from './new-release.ts'
 import { withNewServers } from './new-servers.ts'
 import { nextCommands } from './next-commands.ts'
@@ -90,7 +91,7 @@ async function measureAdvice(
     rows = all
   }
   try {
-    const decisionInputs = await gatherEvidence({ ...inputs, onRows }, caller)
+    const decisionInputs = withoutNeedlessRepairs(await gatherEvidence({ ...inputs, onRows }, caller))
     return {
       decisionInputs,
       advice: await rehearseAdvice(

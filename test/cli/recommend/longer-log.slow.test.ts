@@ -157,3 +157,11 @@ test.each([
     isWarned ? [expect.stringContaining('Fix: txnLogSizeLimitInKb=131072.')] : [],
   )
 })
+
+test('offers no repair of a finding that the other changes have ended', async () => {
+  const lines = ['snapSizeLimitInKb=10240', 'txnLogSizeLimitInKb=5120']
+  const { edits, screen } = await quick(lines, '--tree 100000x1KiB --average-writes 500')
+  expect(edits).toContain('-snapSizeLimitInKb=10240')
+  expect(screen).toContain('[snapshot-at-every-write]. The changes fix this.')
+  expect(screen).not.toContain('snapshot-at-every-write:')
+})

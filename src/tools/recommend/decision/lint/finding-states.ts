@@ -18,6 +18,11 @@ export function isSameFinding(one: Named, other: Named): boolean {
   return one.rule === other.rule && one.message === other.message
 }
 
+/** A change can alter the figures in the message of a finding that stays. */
+export function isAmong({ rule, key }: LintFinding, findings: readonly LintFinding[]): boolean {
+  return findings.some((each) => each.rule === rule && each.key === key)
+}
+
 /** The worst first, without hardening advice. @param left the findings in the written files */
 export function trackedFindings(
   today: readonly LintFinding[],
@@ -27,8 +32,7 @@ export function trackedFindings(
 ): readonly TrackedFinding[] {
   const offered = proposals.flatMap(({ decision, findings }) => (decision === 'offered' ? findings : []))
   const asked = proposals.flatMap(({ decision, fixes }) => (decision === 'offered' ? fixes : []))
-  // A change can alter the figures in the message of a finding that stays.
-  const fixed = today.filter(({ rule, key }) => !left.some((each) => each.rule === rule && each.key === key))
+  const fixed = today.filter((finding) => !isAmong(finding, left))
   const stateOf = (finding: LintFinding): TrackedFinding['state'] => {
     if (fixed.includes(finding)) return 'fixed'
     const isOfSize = finding.rule === 'autopurge-disabled'
