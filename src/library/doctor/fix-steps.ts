@@ -8,6 +8,7 @@ import { changesDiff, DIFF_FILE, shownDiff } from '../../report/recommend/files/
 import type { ConfigurationFile } from '../../report/recommend/files/configuration-file.ts'
 import { PLAN_FOLDER, rolloutSection } from '../../report/recommend/rollout-section.ts'
 import { troubleText } from '../../report/recommend/trouble-section.ts'
+import { reportedRelease } from '../../tools/doctor/diagnose.ts'
 import type { Diagnosis, SettingChange } from '../../tools/doctor/diagnosis.ts'
 import type { Inputs } from '../../tools/inputs/read-inputs.ts'
 import { proposedFix } from '../../tools/recommend/facts/proposed-fix.ts'
@@ -31,11 +32,11 @@ interface Request {
   readonly flags: DoctorFlags
 }
 
-export function fixStepsOf({ incidents }: Diagnosis, { deployments }: Inputs, { paths, flags }: Request): FixSteps {
+export function fixStepsOf({ incidents }: Diagnosis, inputs: Inputs, { paths, flags }: Request): FixSteps {
   const byKey = new Map<string, SettingChange>()
   for (const change of incidents.flatMap(({ changes }) => changes))
     if (change.to > (byKey.get(change.key)?.to ?? -1)) byKey.set(change.key, change)
-  const [before] = deployments.filter(({ name }) => name !== STDIN)
+  const [before] = inputs.deployments.filter(({ name }) => name !== STDIN)
   const { output } = flags
   const only = (next: Document): FixSteps => ({ files: [], next })
   if (byKey.size === 0)
@@ -86,6 +87,7 @@ export function fixStepsOf({ incidents }: Diagnosis, { deployments }: Inputs, { 
     { ...changed, byHand: byHand.map(({ key, to, why }) => ({ key, to, why })) },
     listed,
     first,
+    reportedRelease(inputs),
   )
   const steps = [held, rolloutSection(rollout, changed, resolve(output), rehearsal)]
   const planFiles = planFolderFiles(rollout, `${PLAN_FOLDER}/`)

@@ -51,8 +51,8 @@ export function recommendedRollout(
 export function changedRollout(
   changed: RecommendedDeployment,
   listed: readonly ListedChange[],
-  first: readonly string[] = [],
-  release: Release | null = null,
+  first: readonly string[],
+  release: Release | null,
 ): WrittenPlan {
   const { byHand, files } = changed
   const { name, texts, managed } = changed.before

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { written, ZOO_CFG } from '../../files/folder.ts'
 import type { Texts } from '../../files/folder.ts'
+import { PLAIN } from '../recommend/quick-advice.ts'
 import { zktune } from '../zktune.ts'
 
 const LARGE_REQUEST =
@@ -30,4 +31,13 @@ test('a setting in the diff is no change by hand', async () => {
   const text = await diagnosed([LARGE_REQUEST, TOO_MANY])
   expect(text).toContain('+maxClientCnxns=')
   expect(text.match(/[\w.]+(?==\d+ by hand)/g)).toEqual(['jute.maxbuffer'])
+})
+
+test.each([
+  ['3.8.0', true],
+  ['3.9.3', false],
+])('the checklist has the known bugs of release %s, which the log reports', async (version, hasBug) => {
+  const start = `2026-02-03 10:00:00,000 [myid:1] - INFO  [main:Environment@98] - Server environment:zookeeper.version=${version}-5a02a05, built on 2022-02-25 08:49 UTC`
+  const [checklist = ''] = /\S+CHECKLIST\.md/.exec(await diagnosed([start, TOO_MANY], { 'zoo.cfg': PLAIN })) ?? []
+  expect(readFileSync(checklist, 'utf8').includes('ZOOKEEPER-4394')).toBe(hasBug)
 })
