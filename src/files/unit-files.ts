@@ -74,7 +74,7 @@ export function unitServer(
   if (isJava)
     shell.read({ file, text: `${'\n'.repeat(command.place.line - 1)}ExecStart="${optionsIn(command.value)}"` })
   const server = readFile(configuration)
-  const { openFiles, memoryBytes, cores } = unit
+  const { openFiles, memoryBytes, cores, uncheckedLimits } = unit
   const host = server.host ?? { dataDir: null, dataLogDir: null, somaxconn: null, memoryBytes, cores }
   const mode = runMode(command?.value ?? '')
   const isWrongMode = command !== null && mode !== null && unit.expects !== null && mode !== unit.expects
@@ -96,6 +96,7 @@ export function unitServer(
       file,
       name: unitName(file),
       ...(cores !== null && { hasCpuQuota: true }),
+      ...(uncheckedLimits.length > 0 && { uncheckedLimits }),
       ...(unreadScripts !== null && { unreadScripts }),
     },
     environment: new Secret(environment),

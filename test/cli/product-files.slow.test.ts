@@ -281,6 +281,22 @@ test.each([
   expect(limitsMiB.map((limitMiB) => limitMiB > heapMiB)).toEqual(Array(raisedCount).fill(true))
 })
 
+test.each([
+  ['MemoryMax=50%', '-Xmx1g', 'MemoryMax=50% depends on the memory of the machine'],
+  ['MemoryHigh=12.5%\nMemoryMax=2G', '-Xmx1g', 'MemoryHigh=12.5% depends on the memory of the machine'],
+  ['LimitAS=6G:infinity', '-Xmx1g', 'LimitAS=6G:infinity limits the address space'],
+  ['LimitAS=6G\nMemoryMax=2G', '-XX:MaxRAMPercentage=60', 'LimitAS=6G limits the address space'],
+  ['LimitAS=6G\nLimitAS=infinity\nMemoryMax=100%', '-Xmx1g', null],
+])('a larger heap needs --accept if it may not fit the limits %j with %s', async (limits, heap, why) => {
+  const unit = `[Service]\nExecStart=java ${heap} org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg\n${limits}\n`
+  const file = join(folderOf({ 'zoo.cfg': ZOO_CFG, 'zookeeper.service': unit }), 'zookeeper.service')
+  const { screen, read } = await advice(file, ...LARGE_TREE)
+  expect(read('zookeeper.service') === unit).toBe(why !== null)
+  if (why === null) return
+  expect(screen).toContain(why)
+  expect((await advice(file, ...LARGE_TREE, '--accept', 'larger-heap')).read('zookeeper.service')).not.toBe(unit)
+})
+
 test('the checklist of recommend has the known bugs of the stated release, and no Kubernetes for plain files', async () => {
   const members = [1, 2, 3].map((id) => `server.${id}=zk${id}.example:2888:3888\n`).join('')
   const cfg = `tickTime=2000\ninitLimit=10\nsyncLimit=5\nclientPort=2181\ndataDir=/srv/zktune-absent\n${members}`

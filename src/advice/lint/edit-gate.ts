@@ -1,9 +1,14 @@
 /** The one check between a reason for a change and an edit: it needs known facts, and must not go against a wish. */
+import { MIB } from '../../base/kernel/units.ts'
+import { sizeText } from '../../base/text/numbers.ts'
 import { defaultNumber, findKnob } from '../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
+import { MEMORY_KEY } from '../../config/deployment/limit-edits.ts'
 import { whyForced } from '../../config/deployment/pod-owner.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { isMemberKey } from '../../config/zoocfg/members.ts'
+import { memoryFor } from '../sizing/memory.ts'
+import { HEAP_KEY } from '../sizing/provision.ts'
 import { needsRepair } from './harm.ts'
 import type { LintFinding } from './lint-rule.ts'
 import { wishedValue, wishesOf, type Wish } from './wishes.ts'
@@ -11,8 +16,8 @@ import { whyUnchangeable } from '../../config/deployment/unchangeable.ts'
 
 export type Clearance =
   | { readonly kind: 'clear' }
-  /** The answer yes allows the edit. */
-  | { readonly kind: 'question'; readonly question: string }
+  /** The answer yes allows the edit. `isOfRoom`: the values in the files are certain, and only the room for the new one is not. */
+  | { readonly kind: 'question'; readonly question: string; readonly isOfRoom?: true }
   /** `why` is a clause. */
   | { readonly kind: 'refused'; readonly why: string }
 
@@ -35,11 +40,14 @@ export function clearanceOf(
       ...edits.flatMap(({ key }) => ofKnowledge(key, view)),
       ...wishesOf(view).flatMap((wish) => ofWish(wish, edits, view)),
       ...edits.flatMap((edit) => ofPurge(edit, view)),
+      ...edits.flatMap((edit) => ofUncheckedLimits(edit, view)),
       ...(findings.some(needsRepair) ? wishesBeforeStart(view).map((wish) => ofStart(wish, edits)) : []),
     ]),
   ]
   const question = [...new Set(all.flatMap((each) => (each.kind === 'question' ? each.question : [])))].join(' ')
-  return all.find(({ kind }) => kind === 'refused') ?? (question === '' ? { kind: 'clear' } : ask(question))
+  if (question === '') return all.find(({ kind }) => kind === 'refused') ?? { kind: 'clear' }
+  const isOfRoom = all.every((each) => each.kind === 'question' && each.isOfRoom === true)
+  return all.find(({ kind }) => kind === 'refused') ?? { kind: 'question', question, ...(isOfRoom && { isOfRoom }) }
 }
 
 /** A repaired server would start without these: with a part of its data, with other members, or open to everyone. */
@@ -107,6 +115,23 @@ function ofPurge({ key, to }: Edit, view: ServerView): readonly Clearance[] {
         `Your files ask for ${text}, but today's servers would keep ${kept} snapshots. Do you want to start the purge anyway?`,
       ),
     )
+}
+
+/** A higher memory limit also raises a heap that is a share of it. */
+function ofUncheckedLimits({ key, to }: Edit, { files, jvm }: ServerView): readonly Clearance[] {
+  const bytes = Number(to) * MIB
+  const raisesHeap = key === HEAP_KEY && bytes > (jvm?.heap.kind === 'known' ? jvm.heap.bytes : 0)
+  const raisesShare = key === MEMORY_KEY && jvm?.heap.kind === 'share' && bytes > (files.host?.memoryBytes ?? 0)
+  if (!raisesHeap && !raisesShare) return []
+  const neededText = sizeText(raisesHeap ? memoryFor(bytes) : bytes)
+  return (files.unit?.uncheckedLimits ?? []).map(({ kind, line }) => ({
+    kind: 'question',
+    isOfRoom: true,
+    question:
+      kind === 'share'
+        ? `${line} depends on the memory of the machine. Does it allow the ${neededText} that the server needs with this heap?`
+        : `${line} limits the address space, and Java reserves several GiB of it besides the heap. Does Java start with this heap under that limit?`,
+  }))
 }
 
 function ofStart(wish: Wish, edits: readonly Edit[]): Clearance {

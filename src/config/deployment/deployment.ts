@@ -8,6 +8,7 @@ import type { Release } from '../catalogue/release.ts'
 import type { Environment, MadeLine, Place, WrittenLimits } from '../formats/container.ts'
 import type { ContainerFacts } from '../formats/described-container.ts'
 import type { ImageTable } from '../formats/image-table.ts'
+import type { UncheckedLimit } from '../formats/systemd-unit.ts'
 import type { ServerKnowledge, Unknown } from '../catalogue/knowledge.ts'
 import type { HostFacts } from './host-facts.ts'
 import type { JvmOptions } from './jvm-options.ts'
@@ -51,6 +52,7 @@ export interface DeployedServer {
     readonly file: string
     readonly name: string
     readonly hasCpuQuota?: true
+    readonly uncheckedLimits?: readonly UncheckedLimit[]
     readonly unreadScripts?: string
   }
   /** The variables of the container or the service, which stand in `file`. */

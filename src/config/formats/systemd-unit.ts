@@ -21,11 +21,20 @@ export interface SystemdUnit extends Environment {
   /** The lower one of `MemoryMax` and `MemoryHigh`. */
   readonly memoryBytes: number | null
   readonly limits: WrittenLimits
+  readonly uncheckedLimits: readonly UncheckedLimit[]
   readonly cores: number | null
   readonly cpuPlacement: CpuPlacement
   readonly workingFolder: string | null
   /** The way in which the command must run the server, or systemd ends it; null: both work, or unknown. */
   readonly expects: 'foreground' | 'background' | null
+}
+
+/** A limit of which the unit does not tell whether a heap fits into it. */
+export interface UncheckedLimit {
+  /** `share`: a percentage of the memory of the machine. */
+  readonly kind: 'share' | 'address-space'
+  /** `MemoryMax=50%` */
+  readonly line: string
 }
 
 /** A file as the unit names it, or relative to the unit. */
@@ -127,6 +136,7 @@ export function readUnit(
       openFiles: limitIn(openFiles, (value) => Number(value) || null),
       cores: limitIn(quota, coresIn).map((limit) => ({ ...limit, quota: { perCore: 100, suffix: '%' } })),
     },
+    uncheckedLimits: [...shareIn(hard), ...shareIn(high), ...addressSpaceIn(validOf('LimitAS', softBytesIn))],
     cores: coresIn(quota?.value ?? ''),
     cpuPlacement: cpuPlacement(
       [
@@ -167,6 +177,25 @@ function memoryIn(text: string): number | null {
   return (
     parts.reduce((sum, [, number], index) => sum + Math.floor(Number(number) * 1024 ** (powers[index] ?? 0)), 0) || null
   )
+}
+
+function shareIn(directive: Directive | undefined): readonly UncheckedLimit[] {
+  if (directive?.value.endsWith('%') !== true || Number.parseFloat(directive.value) >= 100) return []
+  return [{ kind: 'share', line: lineOf(directive) }]
+}
+
+function addressSpaceIn(directive: Directive | undefined): readonly UncheckedLimit[] {
+  if (directive === undefined || softBytesIn(directive.value) === Infinity) return []
+  return [{ kind: 'address-space', line: lineOf(directive) }]
+}
+
+function lineOf({ name, value }: Directive): string {
+  return `${name}=${value.replaceAll(PLACEHOLDER, '…')}`
+}
+
+/** `8G` or `SOFT:HARD`. The JVM does not raise this soft limit. @returns Infinity for no limit; null if it is invalid */
+function softBytesIn(text: string): number | null {
+  return text.includes('%') ? null : memoryIn(text.split(':')[0] ?? '')
 }
 
 /** `65536` or `SOFT:HARD`. @returns Infinity for no limit; null if it is invalid */

@@ -16,7 +16,7 @@ import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import { offerOf, stateOf, type CalculatedSize, type SizeChange, type SizeOffer, type SizingState } from './advice.ts'
 import { largerSize, type SizeStep } from './larger-sizes.ts'
 import { questionOn, reviewed, type ConsentRules } from './size-consent.ts'
-import { sizeOfferNames } from './size-text.ts'
+import { changeText, sizeOfferNames } from './size-text.ts'
 import { restsOn, sizeWhy } from './size-why.ts'
 import { smallerSize } from './smaller-sizes.ts'
 import { MEMORY_KEY } from '../../config/deployment/limit-edits.ts'
@@ -89,8 +89,12 @@ function cleared(
   const clearance = gate([change])
   if (clearance.kind === 'clear') return { step, isKnown: true }
   if (clearance.kind === 'refused') return { step: null, isKnown: false }
-  const offer = { ...offerOf(sizeOfferNames(change.key).plain, [change], why, clearance.question), losses: [] }
-  return { step: { kind: 'offer', offer }, isKnown: false }
+  const isKnown = clearance.isOfRoom === true
+  const [name, gain] = isKnown
+    ? [sizeOfferNames(limit.key).larger, `Raises the ${changeText(change)}, which your data needs.`]
+    : [sizeOfferNames(change.key).plain, why]
+  const offer = { ...offerOf(name, [change], gain, clearance.question), losses: [] }
+  return { step: { kind: 'offer', offer }, isKnown }
 }
 
 function sizeOf(limit: Limit, isSpare: boolean, state: SizingState): CalculatedSize {
