@@ -32,9 +32,14 @@ export function heapOf({ apache, state }: Pick<RunPlan, 'apache' | 'state'>): He
   if (apache !== null && apache.heapBytes !== null)
     return { kind: 'stated', bytes: apache.heapBytes, origin: apache.heapOrigin ?? savedOrigin(apache) }
   // With --java-env, files without a heap stand for the default.
-  if (state?.heapBytes !== undefined && apache?.javaEnv === undefined)
-    return { kind: 'for-state', bytes: state.heapBytes, origin: FOR_THE_STATE }
+  const forState = apache?.javaEnv === undefined ? heapForState(state) : null
+  if (forState !== null) return { kind: 'for-state', ...forState }
   return { kind: 'default', bytes: HEAP_DEFAULT_MIB * MIB, origin: BY_DEFAULT }
+}
+
+/** Null: the default heap is enough for the data and the watches. */
+export function heapForState(state: RunPlan['state']): ChosenHeap | null {
+  return state?.heapBytes === undefined ? null : { bytes: state.heapBytes, origin: FOR_THE_STATE }
 }
 
 /** The heap as an option for the start of a server; null: the default of its engine. */

@@ -52,7 +52,7 @@ export function fittedState(plan: RunPlan, room: ServerRoom): RunPlan {
     fitted = scaledState(plan, { share, limit })
     limit = limitExceeded(scaled(full, share), servers, room)
   }
-  return withHeap(fitted, room)
+  return withStateHeap(fitted, room)
 }
 
 /** Gives all plans the smallest of their shares, so that they can be compared. */
@@ -112,7 +112,7 @@ function scaled(full: FullState, share: number): FullState {
   }
 }
 
-function withHeap(plan: RunPlan, room: ServerRoom): RunPlan {
+function withStateHeap(plan: RunPlan, room: ServerRoom): RunPlan {
   const { state } = plan
   if (state === undefined) return plan
   const liveBytes = liveHeapOf(state, plan.voters + plan.observers)

@@ -4,11 +4,10 @@ import { MIB } from '../../../base/kernel/units.ts'
 import { COLLECTOR, optionName } from '../../../config/deployment/jvm-options.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
 import { isHarmlessOption } from '../../../plan/steps/harmless-options.ts'
-import { HEAP_DEFAULT_MIB } from '../../../plan/model/jvm-options.ts'
 import type { RunPlan, PlannedSetting } from '../../../plan/model/plan.ts'
 import { effectiveOptions, memoryLimitBytes } from './deployment-facts.ts'
 import { editedPlan } from '../../../plan/steps/plan-overlay.ts'
-import { HEAPS_SHARE_MAX } from '../../../plan/model/heap.ts'
+import { HEAP_DEFAULT_MIB, HEAPS_SHARE_MAX, heapForState, heapOf, withHeap } from '../../../plan/model/heap.ts'
 
 const CLASS_KEYS =
   /^(authProvider\..*|serverCnxnFactory|watchManagerName|metricsProvider\.className|audit\.impl\.class|.*\.supplier\.class)$/
@@ -40,16 +39,13 @@ const INITIAL_HEAP = { share: 1 / 64, minBytes: 8 * MIB }
 /** @param view the server that the plan is for; null: there are no files */
 export function testPlan(plan: RunPlan, view: ServerView | null): RunPlan {
   const settings = plan.settings.filter((setting) => whyWithheld(setting) === null && !isOfRunAlone(setting, view))
-  if (plan.apache === null) return { ...plan, settings }
-  // Java does not start with a heap that the machine cannot provide.
-  const isTooLarge = (plan.apache.heapBytes ?? 0) > HEAPS_SHARE_MAX * usableMemoryBytes()
-  const isUnknown = plan.apache.heapBytes === null && (view === null || view.jvm === null || heapBytesOf(view) === null)
-  const heapBytes = isTooLarge || isUnknown ? (plan.state?.heapBytes ?? null) : plan.apache.heapBytes
-  if (view === null) return { ...plan, settings, apache: { ...plan.apache, heapBytes } }
-  const options = optionsOf(view, heapBytes ?? HEAP_DEFAULT_MIB * MIB)
+  const fitted = { ...withPossibleHeap(plan, view), settings }
+  const { apache } = fitted
+  if (apache === null || view === null) return fitted
+  const options = optionsOf(view, heapOf(fitted).bytes)
   // The plan has the collector of the first server.
-  const jvm = options.some((text) => COLLECTOR.test(text)) ? { options } : { ...plan.apache.jvm, options }
-  return { ...plan, settings, apache: { ...plan.apache, heapBytes, jvm: { ...jvm, keepsInitialHeap: true } } }
+  const jvm = options.some((text) => COLLECTOR.test(text)) ? { options } : { ...apache.jvm, options }
+  return { ...fitted, apache: { ...apache, jvm: { ...jvm, keepsInitialHeap: true } } }
 }
 
 /** @param values null removes a setting */
@@ -60,7 +56,7 @@ export function withSettings(plan: RunPlan, values: ReadonlyMap<string, string |
 /** @returns why test servers do not get a setting of their plan; null: they get it */
 export function whyWithheld({ key, value }: Pick<PlannedSetting, 'key' | 'value'>): string | null {
   // Such a leader tells neither its role nor its tree.
-  if (key === 'leaderServes') return 'the rehearsal must connect to every server, also to the leader'
+  if (key === 'leaderServes') return 'the restarts run without it, because their checks must connect to the leader'
   if (CLASS_KEYS.test(key) && !HARMLESS_CLASSES.includes(value)) return 'the test servers load only known classes'
   return null
 }
@@ -69,6 +65,14 @@ export function whyWithheld({ key, value }: Pick<PlannedSetting, 'key' | 'value'
 export function heapBytesOf({ jvm }: ServerView): number | null {
   if (jvm === null) return HEAP_DEFAULT_MIB * MIB
   return jvm.heap.kind === 'known' ? jvm.heap.bytes : null
+}
+
+function withPossibleHeap(plan: RunPlan, view: ServerView | null): RunPlan {
+  const { kind, bytes } = heapOf(plan)
+  // Java does not start with a heap that the machine cannot provide.
+  const isTooLarge = kind === 'stated' && bytes > HEAPS_SHARE_MAX * usableMemoryBytes()
+  const isUnknown = kind !== 'stated' && (view === null || view.jvm === null || heapBytesOf(view) === null)
+  return isTooLarge || isUnknown ? withHeap(plan, heapForState(plan.state)) : plan
 }
 
 /** Other runs allow all four-letter words. */
