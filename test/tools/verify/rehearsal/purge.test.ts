@@ -34,3 +34,17 @@ test('neither the empty snapshot of a new server nor an incomplete one replaces 
   purge(server, 'unused')
   expect(readdirSync(folder)).toEqual(['snapshot.a'])
 })
+
+test('a server keeps its files if the snapshot of another server is older than its own', () => {
+  const dataDir = mkdtempSync(join(tmpdir(), 'purge-'))
+  onTestFinished(() => rmSync(dataDir, { recursive: true }))
+  const folder = join(dataDir, 'version-2')
+  mkdirSync(folder)
+  const names = ['log.1', 'log.10', 'log.31', 'snapshot.30']
+  for (const name of [...names, '../snapshot.2a.gz']) {
+    writeFileSync(join(folder, name), '')
+    utimesSync(join(folder, name), 1, 1)
+  }
+  purge({ dataDir, dataLogDir: dataDir, changedAtMs: 2_000 }, join(dataDir, 'snapshot.2a.gz'))
+  expect(readdirSync(folder).toSorted()).toEqual(names)
+})

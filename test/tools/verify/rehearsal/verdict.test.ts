@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { PROMISES } from '../../../../src/tools/verify/audit/audit-history.ts'
 import type { RehearsalStep } from '../../../../src/tools/verify/rehearsal/rehearsal.ts'
-import { dataLossBugs } from '../../../../src/tools/verify/rehearsal/release-bugs.ts'
+import { dataLossBugs, repeatsText } from '../../../../src/tools/verify/rehearsal/release-bugs.ts'
 import { acceptableOf, rehearsalVerdict, type Observed } from '../../../../src/tools/verify/rehearsal/verdict.ts'
 
 const STEP: RehearsalStep = {
@@ -63,6 +63,14 @@ test.each([
   const promises = [{ promise: PROMISES[0], verdict: 'violated' }] as never
   const result = rehearsalVerdict({ ...GOOD, promises, releaseBugs: dataLossBugs(versions, count) })
   expect([result.verdict, result.reason]).toEqual(['failed', expect.stringMatching(reason)])
+})
+
+test.each([
+  ['3.8.0', /server 2 has transactions twice\. In 3\.8\.0, the known bug ZOOKEEPER-4394/],
+  ['3.9.3', /server 2 has transactions twice\.$/],
+])('a broken guarantee on %s reports repeated transactions, and the bug if the release has it', (version, reason) => {
+  const promises = [{ promise: PROMISES[0], verdict: 'violated' }] as never
+  expect(rehearsalVerdict({ ...GOOD, promises, repeats: repeatsText([2], [version]) }).reason).toMatch(reason)
 })
 
 test('tells an untested difference from a rehearsal that has not run to its end', () => {
