@@ -3,7 +3,7 @@ import type { LocalEngine } from '../local-engine.ts'
 import { engineFor, optionsOf } from '../planned-start.ts'
 import type { ServerSetup } from './server-setup.ts'
 
-/** One engine for each combination of a release and JVM options. */
+/** One engine for each combination of a release, JVM options and visible cores. */
 export class SetupEngines {
   readonly #archiveFolder: string | null
   readonly #engines = new Map<string, LocalEngine>()
@@ -17,7 +17,7 @@ export class SetupEngines {
 
   /** One call at a time. */
   async engineOf({ plan, jvmOptions }: ServerSetup): Promise<LocalEngine> {
-    const name = JSON.stringify([plan.apache, jvmOptions])
+    const name = JSON.stringify([plan.apache, plan.cores?.count, jvmOptions])
     const archive = this.#archiveOf(plan.apache?.zookeeperHome ?? null)
     const engine = this.#engines.get(name) ?? (await engineFor(optionsOf(plan), { archive, jvmOptions }))
     this.#engines.set(name, engine)
