@@ -97,7 +97,7 @@ const LIMITS: Readers<HostFacts> = {
   programAt: THIS_MACHINE,
   isStated: LABEL,
   memoryBytes: (bytes) => [fact(MEMORY_LIMIT, String(bytes / MIB), { kind: 'memory-limit' })],
-  cores: untestable('container.cores', NO_CONTAINERS),
+  cores: untestable('container.cores', 'the restarts run without a CPU limit, and no step has your load'),
   pinnedCores: untestable('pinned cores', NO_CONTAINERS),
   quotaPeriodMs: untestable('period of the CPU quota', NO_CONTAINERS, (ms) => `${ms} ms`),
   openFiles: untestable('container.openFiles', NO_CONTAINERS),

@@ -55,8 +55,8 @@ export function withSettings(plan: RunPlan, values: ReadonlyMap<string, string |
 
 /** @returns why test servers do not get a setting of their plan; null: they get it */
 export function whyWithheld({ key, value }: Pick<PlannedSetting, 'key' | 'value'>): string | null {
-  // Such a leader tells neither its role nor its tree.
-  if (key === 'leaderServes') return 'the restarts run without it, because their checks must connect to the leader'
+  // Such a leader tells neither its role nor its tree, which the checks of a restart need.
+  if (key === 'leaderServes') return 'only the failure reconnect-storm runs with it'
   if (CLASS_KEYS.test(key) && !HARMLESS_CLASSES.includes(value)) return 'the test servers load only known classes'
   return null
 }

@@ -26,9 +26,12 @@ const LONG_WORDS = ['dump', 'wchc', 'wchp']
 const BUSY = { sessions: 8, inFlight: 100, readsPerWrite: 5 }
 
 export async function reconnectStorm(ensemble: FailingEnsemble): Promise<ClientFindings> {
-  const { leader } = await ensemble.roles()
+  await ensemble.recovered()
+  const { servers, servingIds, load } = ensemble
   const parent = `${FAILURE_ROOT}/watched`
-  const clients = ensemble.servers.ids.flatMap((id) => times(ensemble.load.crowd, () => ensemble.clientOf(id)))
+  // The other servers also get the clients of a leader that accepts none.
+  const crowd = Math.min(load.crowdMax, Math.ceil((load.crowd * servers.ids.length) / servingIds.length))
+  const clients = servingIds.flatMap((id) => times(crowd, () => ensemble.clientOf(id)))
   let silent = clients.length
   const watchAll = (client: ZooKeeperClient): Promise<unknown> =>
     Promise.all([
@@ -41,7 +44,7 @@ export async function reconnectStorm(ensemble: FailingEnsemble): Promise<ClientF
   for (const client of clients) client.reconnect()
   await Promise.all(clients.map((client) => client.connected().catch(nullIfExpected)))
   const waitMs = performance.now() - startMs
-  await ensemble.clientOf(leader).create(parent)
+  await ensemble.clientOf(servingIds[0] ?? 0).create(parent)
   await lastFailure({ ...ensemble.patience, timeoutMs: NOTIFICATION_TIMEOUT_MS }, () => (silent > 0 ? true : null))
   return { waitMs, expiredSessions: clients.filter(({ state }) => state === 'expired').length, lostWatches: silent }
 }
@@ -87,7 +90,11 @@ export async function largeListings(ensemble: FailingEnsemble): Promise<void> {
   }
   await ensemble.observe()
   const isRunning = runsFor(ensemble, DURATION_MS)
-  while (isRunning()) await client.getChildren(parent)
+  while (isRunning()) {
+    await client.getChildren(parent)
+    // Apache caches only the reply to this request.
+    await client.getChildren2(parent)
+  }
 }
 
 export async function loginBurst(ensemble: FailingEnsemble): Promise<void> {

@@ -2,10 +2,12 @@
 import { randomBytes } from 'node:crypto'
 import { untilAborted } from '../../../../base/io/until-aborted.ts'
 import { MIB } from '../../../../base/kernel/units.ts'
+import { isSilentLeader } from '../../../../harness/ensemble/apache/silent-leader.ts'
 import { ChangingEnsemble } from '../../../../harness/ensemble/changing/changing-ensemble.ts'
 import { ProcessPauses } from '../../../../harness/ensemble/process-pauses.ts'
 import { caughtUpMs, progressOf } from '../../../../harness/fault/server-progress.ts'
 import { openStandingSessions } from '../../../../harness/measure/generators/standing-sessions.ts'
+import { hasSilentLeader } from '../../../../plan/model/plan-traits.ts'
 import type { ClientOptions } from '../../../../protocol/client/client-options.ts'
 import type { ZooKeeperClient } from '../../../../protocol/client/zookeeper-client.ts'
 import { pause } from '../../recording.ts'
@@ -19,7 +21,9 @@ import { TestClients } from '../test-clients.ts'
 import type { TestEnsemble, TestServer } from '../test-servers.ts'
 import { withSettings } from '../test-setup.ts'
 import { Bystander } from './bystander.ts'
+import { CpuLimits } from './cpu-limits.ts'
 import { limitOf, longestLogOf, type FailureLoad, type LongestLog } from './failure-load.ts'
+import { limitsCpu, possibleCpuLimit } from './failure-setups.ts'
 
 export const FAILURE_ROOT = '/zktune-failures'
 const ANSWER_MS = 100
@@ -47,6 +51,10 @@ export class FailingEnsemble implements AsyncDisposable {
   readonly #acknowledged = new Map<string, number>()
   readonly #clients: ZooKeeperClient[] = []
   #standing: AsyncDisposable | null = null
+  /** Null: the servers have no CPU limit. They have one only while bystanders observe them, so that the preparations stay fast. */
+  #cpuLimits: CpuLimits | null = null
+  /** The leader, if it accepts no clients. */
+  #silentId: number | null = null
 
   private constructor(servers: TestEnsemble, load: FailureLoad, signal: AbortSignal, endedIds: readonly number[]) {
     const initLimitMs = limitMs('initLimit', servers.serverOf(servers.ids[0] ?? 0).setup.view) || 0
@@ -79,6 +87,7 @@ export class FailingEnsemble implements AsyncDisposable {
       },
     })
     const ensemble = new FailingEnsemble(servers, load, AbortSignal.any([signal, ended.signal]), endedIds)
+    if (limitsCpu(change)) ensemble.#cpuLimits = new CpuLimits()
     try {
       await ensemble.#connect(change, first)
       return ensemble
@@ -86,6 +95,11 @@ export class FailingEnsemble implements AsyncDisposable {
       await ensemble[Symbol.asyncDispose]()
       throw error
     }
+  }
+
+  /** The running servers that accept clients. */
+  get servingIds(): readonly number[] {
+    return this.servers.ids.filter((id) => id !== this.#silentId)
   }
 
   /** A single server is its own leader and follower. */
@@ -122,7 +136,7 @@ export class FailingEnsemble implements AsyncDisposable {
 
   /** Starts to measure what the clients of all servers notice, except for the clients of this one. */
   async observe(exceptId: number | null = null): Promise<void> {
-    const ids = this.servers.ids.filter((id) => id !== exceptId || this.servers.ids.length === 1)
+    const ids = this.servingIds.filter((id) => id !== exceptId || this.servers.ids.length === 1)
     const opened = await Promise.all(
       ids.map(async (id) => {
         const client = this.clientOf(id)
@@ -134,6 +148,7 @@ export class FailingEnsemble implements AsyncDisposable {
       }),
     )
     this.bystanders = opened.map(({ id, client, path }) => new Bystander(client, () => this.clientOf(id), path))
+    for (const id of this.servers.ids) await this.#limitCpu(id)
   }
 
   /** Writes to a few znodes, so that the tree keeps its size. */
@@ -159,9 +174,13 @@ export class FailingEnsemble implements AsyncDisposable {
 
   /** Freezes a server during the work. */
   async whileFrozen(id: number, work: () => Promise<void>): Promise<void> {
+    // A CPU limit would continue the server in its next period.
+    await this.#cpuLimits?.lift(id)
     using pauses = new ProcessPauses([this.servers.serverOf(id).process.pid])
     pauses.pauseAll()
     await untilAborted(work(), this.patience.signal)
+    pauses.resumeAll()
+    await this.#limitCpu(id)
   }
 
   async crash(id: number): Promise<void> {
@@ -174,15 +193,18 @@ export class FailingEnsemble implements AsyncDisposable {
   async restart(id: number): Promise<void> {
     this.patience.signal.throwIfAborted()
     await this.servers.launch(this.setupOf(id), true)
+    await this.#limitCpu(id)
     await this.recovered()
   }
 
   /** @throws NotRecovered unless all running servers serve, and have all writes */
   async recovered(): Promise<void> {
     const patient = { ask: (word: string) => this.servers.ask(word, ASK_TIMEOUT_MS) }
-    const isLate = await lastFailure(this.patience, async (limit) =>
-      (await untilAborted(caughtUpMs(patient, this.servers.ids, limit), limit)) === null ? true : null,
-    )
+    const isSilent = this.servers.ids.some((id) => hasSilentLeader(this.setupOf(id).plan))
+    const isLate = await lastFailure(this.patience, async (limit) => {
+      const progress = isSilent ? this.#findSilentLeader() : caughtUpMs(patient, this.servers.ids, limit)
+      return (await untilAborted(progress, limit)) === null ? true : null
+    })
     if (isLate !== null) throw new NotRecovered()
   }
 
@@ -199,7 +221,7 @@ export class FailingEnsemble implements AsyncDisposable {
   async lostWrites(): Promise<number> {
     const wanted = [...this.#acknowledged, ...this.bystanders.map(({ path, version }) => [path, version] as const)]
     let most = 0
-    for (const id of this.servers.ids) {
+    for (const id of this.servingIds) {
       const why = await failureOfSession(this.targetOf(id), this.patience, async (client) => {
         // Unlike sync on a leader, a write waits for all earlier ones.
         await client.setData(FAILURE_ROOT, '')
@@ -219,6 +241,7 @@ export class FailingEnsemble implements AsyncDisposable {
   async closeClients(): Promise<void> {
     await Promise.all(this.bystanders.map((each) => each.stop()))
     this.bystanders = []
+    await this.#cpuLimits?.liftAll()
     await Promise.all(this.#clients.splice(0).map((client) => client.close({ deadlineMs: 2_000 })))
   }
 
@@ -232,17 +255,36 @@ export class FailingEnsemble implements AsyncDisposable {
     }
   }
 
+  async #limitCpu(id: number): Promise<void> {
+    if (this.#cpuLimits === null || this.bystanders.length === 0) return
+    const cores = possibleCpuLimit(this.setupOf(id))
+    if (cores !== null) await this.#cpuLimits.apply(id, this.servers.serverOf(id).process.pid, cores)
+  }
+
+  /** Such a leader of Apache ZooKeeper reports neither its role nor its progress. @returns its id; null unless all others follow it */
+  async #findSilentLeader(): Promise<number | null> {
+    const all = await progressOf({ ask: (word) => this.servers.ask(word, ASK_TIMEOUT_MS) })
+    const [leader, other] = all.filter(({ role }) => role === 'leader' || role === 'down')
+    if (leader === undefined || other !== undefined) return null
+    if (leader.role === 'down' && !(await isSilentLeader(this.servers.serverOf(leader.id).paths))) return null
+    this.#silentId = leader.id
+    return leader.id
+  }
+
   async #connect(change: PlannedChange, setups: readonly TestServer[]): Promise<void> {
     const { signal } = this.patience
     const clients = new TestClients(this.servers, change)
     for (const setup of setups) this.#targets.set(setup.id, await clients.fullTarget(setup, false))
-    const { hosts, access } = this.targetOf(setups[0]?.id ?? 0)
+    // All servers have just served. If the leader is still unknown, the first failure reports that.
+    if (setups.some(({ plan }) => hasSilentLeader(plan)))
+      await lastFailure(this.patience, async () => ((await this.#findSilentLeader()) === null ? true : null))
+    const { hosts, access } = this.targetOf(this.servingIds[0] ?? 0)
     const paths = [FAILURE_ROOT, ...Array.from({ length: WRITTEN_ZNODES }, (_, index) => writtenPath(index))]
     await failureOfSession({ hosts, access }, this.patience, async (client) => {
       for (const path of paths) if ((await client.exists(path)) === null) await client.create(path)
     })
     const { plan } = change.before
-    const all = [...this.#targets.values()].map((target) => target.hosts).join(',')
+    const all = this.servingIds.map((id) => this.targetOf(id).hosts).join(',')
     this.#standing = await openStandingSessions(
       plan,
       { ...access, hosts: all, chroot: '', kind: plan.engine },

@@ -19,6 +19,8 @@ export interface FailureLoad {
   readonly snapshotBytes: number
   /** The clients that connect to each server at once. */
   readonly crowd: number
+  /** The most that the limits of a server admit. */
+  readonly crowdMax: number
   readonly sessionTimeoutMs: number
 }
 
@@ -57,6 +59,7 @@ export function failureLoadOf({ production, state, voters }: RunPlan, views: rea
     knowsWrites,
     snapshotBytes: tree === null ? 0 : tree.znodes * (tree.pathBytes + tree.valueBytes),
     crowd: Math.max(1, Math.floor(Math.min(wanted, allowed))),
+    crowdMax: Math.max(1, Math.floor(allowed)),
     sessionTimeoutMs: production?.sessionTimeoutMs?.value ?? PATIENT_TIMEOUT_MS,
   }
 }

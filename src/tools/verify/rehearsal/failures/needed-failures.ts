@@ -11,6 +11,7 @@ import type { Difference } from '../rehearsal.ts'
 import { lastServers } from '../script.ts'
 import { longWordOf } from './client-failures.ts'
 import { longestLogOf, WRITE_HEAD_BYTES, type FailureLoad } from './failure-load.ts'
+import { isAppliedInFailures } from './failure-setups.ts'
 import { hasSpareFollower } from './run-failures.ts'
 import type { TestServer } from '../test-servers.ts'
 
@@ -31,8 +32,9 @@ export function neededFailures(change: PlannedChange, differences: readonly Diff
     name === 'unread-answer'
       ? servers.some(({ view }) => longWordOf(view) !== null)
       : FAILURES[name].needsFollower !== true || (hasSpareFollower(servers) && hasSpareFollower(change.script.first))
+  const applied = differences.filter(({ name, isApplied }) => isApplied || isAppliedInFailures(name, change))
   return FAILURE_NAMES.filter(canHappen).flatMap((name) => {
-    const own = differences.filter((difference) => failuresOf(difference).includes(name))
+    const own = applied.filter((difference) => failuresOf(difference).includes(name))
     return own.length === 0 ? [] : [{ name, differences: own }]
   })
 }
@@ -50,7 +52,7 @@ export function obstacleOf(name: FailureName, servers: readonly TestServer[], lo
 
 function failuresOf(difference: Difference): readonly FailureName[] {
   const record = FAILURE_RECORDS.get(difference.name)
-  return record !== undefined && difference.isApplied && mayHarm(difference, record) ? record.failures : []
+  return record !== undefined && mayHarm(difference, record) ? record.failures : []
 }
 
 function mayHarm({ before, after, default: fallback }: Difference, { harmsOnlyIfLowered }: FailureRecord): boolean {

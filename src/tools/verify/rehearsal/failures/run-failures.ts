@@ -21,6 +21,7 @@ import {
 import { FailingEnsemble, NotRecovered } from './failing-ensemble.ts'
 import type { FailureLoad } from './failure-load.ts'
 import type { ClientFindings, FailureOutcome } from './failure-result.ts'
+import { needsSilentLeader, withSilentLeader } from './failure-setups.ts'
 import { emptyServer, leaderCrash, leaderHang, longAbsence, shortAbsence, writeBurst } from './server-failures.ts'
 
 type Cause = (ensemble: FailingEnsemble, hasFollower: boolean) => Promise<ClientFindings | void>
@@ -50,7 +51,8 @@ interface FailureRun {
 }
 
 /**
- * Yields the outcome of each failure, up to the first that the ensemble does not survive.
+ * Yields the outcome of each failure, up to the first that the ensemble does not survive. It leaves out those that need other servers than
+ * the first one.
  *
  * @param names in the order of `FAILURE_NAMES`
  * @throws ZktuneError when the servers do not start, or the disk is full; the reason of the signal
@@ -65,8 +67,10 @@ export async function* runFailures(
   if (first === undefined) return
   onFailure(first)
   const hasLongLog = FAILURES[first].needsLongLog === true
-  await using ensemble = await FailingEnsemble.open(change, servers, { load, hasLongLog, signal })
-  for (const name of names) {
+  const isSilent = needsSilentLeader(first, servers)
+  const setups = isSilent ? servers.map(withSilentLeader) : servers
+  await using ensemble = await FailingEnsemble.open(change, setups, { load, hasLongLog, signal })
+  for (const name of names.filter((each) => needsSilentLeader(each, servers) === isSilent)) {
     if (name !== first) onFailure(name)
     const outcome = await outcomeOf(ensemble, CAUSES[name], hasSpareFollower(servers))
     signal.throwIfAborted()
