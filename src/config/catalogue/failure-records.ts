@@ -5,7 +5,7 @@ import type { FailureName } from './failures.ts'
 export interface FailureRecord {
   /** Empty: no use of the value depends on a failure. */
   readonly failures: readonly FailureName[]
-  /** A higher value, or no limit, does no harm in them. Absent: each change can. */
+  /** A higher value, or no limit, needs no rehearsal: at worst, clients wait for the longer timeout. Absent: each change needs one. */
   readonly harmsOnlyIfLowered?: true
   /** The classes of Apache ZooKeeper that use the value. Empty for a part of the JVM or of the container. */
   readonly usedBy: readonly string[]
@@ -25,8 +25,14 @@ const CONNECTION_LIMIT = {
 } as const
 const LOCAL_SESSIONS = {
   failures: ['leader-hang', ...NEW_CONNECTIONS],
-  usedBy: ['QuorumZooKeeperServer', 'LeaderZooKeeperServer', 'LearnerZooKeeperServer'],
+  usedBy: ['QuorumZooKeeperServer', 'LeaderZooKeeperServer', 'LeaderSessionTracker', 'LearnerSessionTracker'],
 } as const
+// Each request adds samples, also a read, so only a lasting load fills the queue of the Prometheus provider.
+const SAMPLES = ['write-burst', 'busy-leader'] as const
+// A follower must receive a snapshot or all missed writes within initLimit.
+const CATCH_UPS = ['long-absence', 'empty-server'] as const
+const STALLS = ['leader-hang', 'write-burst'] as const
+const TIMED = ['Leader', 'Learner', 'LearnerHandler', 'ObserverMaster'] as const
 const PURGE = { failures: [], usedBy: ['DatadirCleanupManager', 'PurgeTxnLog'] } as const
 
 const RECORDS = {
@@ -42,8 +48,11 @@ const RECORDS = {
     failures: ['long-absence', 'leader-crash', 'empty-server'],
     usedBy: ['SnapStream', 'FileSnap', 'ZKDatabase'],
   },
-  'snapshot.trust.empty': { failures: ['empty-server'], usedBy: ['FileTxnSnapLog'] },
-  'digest.enabled': { failures: ['empty-server'], usedBy: ['DataTree', 'PrepRequestProcessor', 'NodeHashMapImpl'] },
+  'snapshot.trust.empty': { failures: ['empty-server'], usedBy: ['FileTxnSnapLog', 'Learner'] },
+  'digest.enabled': {
+    failures: ['empty-server'],
+    usedBy: ['DataTree', 'PrepRequestProcessor', 'NodeHashMapImpl', 'DigestCalculator', 'SerializeUtils'],
+  },
   // A purge keeps the logs of the newest snapshots, and a leader sends a snapshot in place of a missing log.
   'autopurge.purgeInterval': PURGE,
   'autopurge.snapRetainCount': PURGE,
@@ -53,22 +62,23 @@ const RECORDS = {
   maxWriteQueuePollTime: FLUSHES,
   maxBatchSize: FLUSHES,
 
-  tickTime: { failures: ['empty-server', 'write-burst'], harmsOnlyIfLowered: true, usedBy: ['Leader', 'Learner'] },
-  initLimit: { failures: ['empty-server'], harmsOnlyIfLowered: true, usedBy: ['Leader', 'Learner', 'LearnerHandler'] },
-  syncLimit: {
-    failures: ['leader-hang', 'write-burst'],
+  // It is the unit of both limits, and of the default session timeouts.
+  tickTime: {
+    failures: [...CATCH_UPS, ...STALLS],
     harmsOnlyIfLowered: true,
-    usedBy: ['Leader', 'Learner', 'LearnerHandler'],
+    usedBy: [...TIMED, 'QuorumPeer', 'ZooKeeperServer', 'SessionTrackerImpl'],
   },
+  initLimit: { failures: CATCH_UPS, harmsOnlyIfLowered: true, usedBy: TIMED },
+  syncLimit: { failures: STALLS, harmsOnlyIfLowered: true, usedBy: [...TIMED, 'QuorumCnxManager'] },
   'leader.closeSocketAsync': { failures: ['leader-hang'], usedBy: ['LearnerHandler'] },
   'learner.closeSocketAsync': { failures: ['leader-hang'], usedBy: ['Learner'] },
-  // The queue of the sending thread has no limit.
-  'learner.asyncSending': { failures: ['leader-hang', 'write-burst'], usedBy: ['Learner'] },
+  // The queue of the sending thread has no limit. If a write to the leader fails, that thread reports a fatal error.
+  'learner.asyncSending': { failures: ['leader-crash', ...STALLS], usedBy: ['Learner', 'LearnerSender'] },
   leaderServes: { failures: ['reconnect-storm'], usedBy: ['Leader'] },
 
   globalOutstandingLimit: {
     failures: ['write-burst', 'stopped-reader', 'reconnect-storm'],
-    usedBy: ['ZooKeeperServer', 'LeaderZooKeeperServer', 'FollowerZooKeeperServer'],
+    usedBy: ['ZooKeeperServer', 'LeaderZooKeeperServer', 'FollowerZooKeeperServer', 'ServerCnxn'],
   },
   request_throttle_max_requests: { failures: ['write-burst', 'reconnect-storm'], usedBy: ['RequestThrottler'] },
   'commitProcessor.numWorkerThreads': { ...COMMITS, failures: [...COMMITS.failures, 'stopped-reader'] },
@@ -76,7 +86,10 @@ const RECORDS = {
   'commitProcessor.maxReadBatchSize': COMMITS,
   'nio.numWorkerThreads': NIO,
   'nio.numSelectorThreads': NIO,
-  'nio.directBufferBytes': { failures: ['large-listings', 'stopped-reader'], usedBy: ['NIOServerCnxn'] },
+  'nio.directBufferBytes': {
+    failures: ['large-listings', 'stopped-reader'],
+    usedBy: ['NIOServerCnxnFactory', 'NIOServerCnxn'],
+  },
   serverCnxnFactory: { ...NIO, usedBy: ['ServerCnxnFactory'] },
   clientPortListenBacklog: { failures: NEW_CONNECTIONS, usedBy: ['NIOServerCnxnFactory', 'NettyServerCnxnFactory'] },
   maxClientCnxns: CONNECTION_LIMIT,
@@ -95,8 +108,8 @@ const RECORDS = {
   },
   skipACL: { failures: [], usedBy: ['ZooKeeperServer', 'PrepRequestProcessor'] },
   'audit.enable': { failures: ['write-burst'], usedBy: ['AuditHelper', 'ZKAuditProvider', 'DataTree'] },
-  'metricsProvider.className': { failures: ['write-burst'], usedBy: ['MetricsProviderBootstrap', 'ServerMetrics'] },
-  'metricsProvider.maxQueueSize': { failures: ['write-burst'], usedBy: ['PrometheusMetricsProvider'] },
+  'metricsProvider.className': { failures: SAMPLES, usedBy: ['MetricsProviderBootstrap', 'ServerMetrics'] },
+  'metricsProvider.maxQueueSize': { failures: SAMPLES, usedBy: ['PrometheusMetricsProvider'] },
 
   'jvm.heapMiB': { failures: HEAVY_WORK, harmsOnlyIfLowered: true, usedBy: [] },
   'jvm.collector': { failures: HEAVY_WORK, usedBy: [] },

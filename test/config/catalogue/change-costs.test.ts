@@ -11,9 +11,9 @@ test.each([
   ['globalOutstandingLimit', null, '5000', ['overload']],
   ['request_throttle_max_requests', '100', null, ['overload']],
   ['largeRequestThreshold', '0', null, ['overload']],
-  ['watchManagerName', null, COMPACT, ['watches']],
+  ['watchManagerName', null, COMPACT, ['watches', 'memory']],
   ['watchManagerName', COMPACT, null, ['memory']],
-  ['snapshot.compression.method', null, 'gz', ['durability', 'recovery']],
+  ['snapshot.compression.method', null, 'gz', ['durability', 'recovery', 'recovery']],
   ['snapshot.compression.method', 'snappy', null, ['disk']],
   ['serverCnxnFactory', 'org.apache.zookeeper.server.NettyServerCnxnFactory', null, ['security']],
   ['audit.enable', 'True', null, ['security']],
@@ -24,6 +24,8 @@ test.each([
     ['monitoring'],
   ],
   ['localSessionsEnabled', null, 'true', ['sessions']],
+  ['syncLimit', '5', '10', ['recovery']],
+  ['tickTime', '2000', '4000', ['recovery']],
   ['snapCount', '10', '1000000', ['recovery', 'overload']],
 ])('%s from %s to %s costs %j', (key, from, to, kinds) => {
   expect(costsOfChange(key, from, to).map(({ kind }) => kind)).toEqual(kinds)
@@ -34,6 +36,7 @@ test.each([
   [READ_BATCH, '10', '10'],
   [READ_BATCH, null, ''],
   ['flushDelay', '20', null],
+  ['syncLimit', null, '5'],
   ['maxBatchSize', '100', null],
   ['snapCount', '10', null],
   ['preAllocSize', '1', null],

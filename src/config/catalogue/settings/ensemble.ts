@@ -13,7 +13,7 @@ import {
 import { honoured, notApplicable } from '../setting-support.ts'
 import { undoReconfig } from '../undo.ts'
 import { readAtStart, trueOrFalse, wholeFrom } from '../warm-jvm.ts'
-import { lowered, turnedOff, turnedOn } from '../change-rule.ts'
+import { lowered, raised, turnedOff, turnedOn } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
 export const ENSEMBLE_SETTINGS = knobRecords([
@@ -38,6 +38,14 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     builtin: honoured(
       'sets the unit of initLimit and syncLimit. Sessions expire at multiples of it, and servers send two heartbeats per tick',
     ),
+    costs: [
+      {
+        kind: 'recovery',
+        of: 'a higher value',
+        when: raised,
+        text: 'With the same syncLimit, clients wait longer when the leader hangs.',
+      },
+    ],
     rollout: changeTick,
     warmJvm: readAtStart('server/tickTime', wholeFrom(1)),
     metrics: ['wait.hang'],
@@ -91,7 +99,16 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     builtin: honoured(
       'sets after how many ticks of silence a server gives up its leader, and a leader without a quorum resigns',
     ),
-    costs: [{ kind: 'recovery', of: 'a lower limit', when: lowered, text: 'A shorter stall causes an election.' }],
+    costs: [
+      { kind: 'recovery', of: 'a lower limit', when: lowered, text: 'A shorter stall causes an election.' },
+      {
+        kind: 'recovery',
+        of: 'a higher limit',
+        // The setting has no default.
+        when: (move) => move.before !== '' && raised(move),
+        text: 'Clients wait longer when the leader hangs, and the leader keeps more writes for a hung follower in its heap.',
+      },
+    ],
     rollout: lowerSyncLimit,
     warmJvm: readAtStart('peer/syncLimit', wholeFrom(1)),
     metrics: ['wait.hang'],

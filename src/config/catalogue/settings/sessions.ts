@@ -87,6 +87,13 @@ export const SESSIONS_SETTINGS = knobRecords([
         text: 'Persistent and recursive watches fail with error -5.',
       },
       {
+        // Source: WatcherCleaner.run.
+        kind: 'memory',
+        of: 'the optimized class',
+        when: becomes(/Optimized$/),
+        text: 'The watches of a closed connection stay in the heap for up to 15 minutes.',
+      },
+      {
         kind: 'memory',
         of: 'the default class instead',
         when: leaves(/Optimized$/),

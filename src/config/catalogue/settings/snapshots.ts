@@ -241,6 +241,13 @@ export const SNAPSHOT_SETTINGS = knobRecords([
         when: ({ after }) => /^(gz|snappy)$/i.test(after),
         text: 'Backups get other file names, and a restore must decompress them.',
       },
+      {
+        // Source: ZKDatabase.calculateTxnLogSizeLimit, which takes the size of the compressed file.
+        kind: 'recovery',
+        of: 'compression',
+        when: becomes(/^(gz|snappy)$/i),
+        text: 'A follower that returns gets a whole snapshot more often.',
+      },
       { kind: 'disk', of: 'no compression', when: leaves(/^(gz|snappy)$/i), text: 'Snapshots need more disk space.' },
     ],
     rollout: changeCompression,

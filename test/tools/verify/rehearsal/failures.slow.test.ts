@@ -13,7 +13,7 @@ import { accountOf } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
 import { lastServers } from '../../../../src/tools/verify/rehearsal/script.ts'
 import { NOTHING_SHOWN } from '../../../../src/tools/verify/rehearsal/shown-state.ts'
 import { accounted, sideOf } from './accounted.ts'
-import { SINGLE, THREE, zooCfg } from './sample-files.ts'
+import { SINGLE, THREE, UNIT, zooCfg } from './sample-files.ts'
 
 const changeOf = (before: string, after: string) => plannedChange(sideOf(zooCfg(before)), sideOf(zooCfg(after)))
 const neededIn = (change: ReturnType<typeof changeOf>) =>
@@ -33,13 +33,24 @@ test('each setting of Apache that a search or a calculation can write has a reco
 test.each([
   ['a longer log', THREE, `${THREE}snapCount=200000`, ['long-absence', 'short-absence', 'leader-crash']],
   ['a longer log of a single server', SINGLE, `${SINGLE}snapCount=200000`, ['leader-crash']],
-  ['a shorter initLimit', THREE, THREE.replace('initLimit=10', 'initLimit=8'), ['empty-server']],
+  ['a shorter initLimit', THREE, THREE.replace('initLimit=10', 'initLimit=8'), ['long-absence', 'empty-server']],
   ['a longer initLimit', THREE, THREE.replace('initLimit=10', 'initLimit=20'), []],
   ['the end of a connection limit', THREE, `${THREE}maxClientCnxns=0`, []],
   ['a line with the default', THREE, `${THREE}snapCount=100000`, []],
+  ['a leader without clients', THREE, `${THREE}leaderServes=no`, ['reconnect-storm']],
+  ['leaderServes=no of a single server', SINGLE, `${SINGLE}leaderServes=no`, []],
   ['a purge', THREE, `${THREE}autopurge.purgeInterval=1`, []],
 ])('%s needs its failures', (_, before, after, names) => {
   expect(neededIn(changeOf(before, after)).map(({ name }) => name)).toEqual(names)
+})
+
+test.runIf(process.platform === 'linux').each([
+  ['a lower CPU limit needs its failures', '20%', '10%', true],
+  ['a higher CPU limit needs no failure', '10%', '20%', false],
+  ['a CPU limit that this machine cannot apply gets no failure', '900000%', '800000%', false],
+])('%s', (_, before, after, isNeeded) => {
+  const sideWith = (quota: string) => sideOf({ 'zk.service': `${UNIT}CPUQuota=${quota}\n`, 'zoo.cfg': THREE })
+  expect(neededIn(plannedChange(sideWith(before), sideWith(after))).length > 0).toBe(isNeeded)
 })
 
 test('an unread answer needs a four-letter word with a long answer', () => {
