@@ -8,26 +8,30 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { costInFailure } from '../../../../src/config/catalogue/change-costs.ts'
 import { FAILURE_RECORDS } from '../../../../src/config/catalogue/failure-records.ts'
-import type { FailureName } from '../../../../src/config/catalogue/failures.ts'
+import { FAILURE_NAMES, type FailureName } from '../../../../src/config/catalogue/failures.ts'
 import { UNKNOWN_PRODUCTION } from '../../../../src/config/production/production.ts'
 import { readStatedFlags, withStatedValues } from '../../../../src/config/production/stated-facts.ts'
 import { planFor } from '../../../../src/library/plan/planner.ts'
 import { differencesOf } from '../../../../src/tools/verify/rehearsal/differences.ts'
 import type { FailureOutcome, FailureResult } from '../../../../src/tools/verify/rehearsal/failures/failure-result.ts'
-import { neededFailures } from '../../../../src/tools/verify/rehearsal/failures/needed-failures.ts'
+import { neededFailures, type NeededFailure } from '../../../../src/tools/verify/rehearsal/failures/needed-failures.ts'
 import { rehearseFailures } from '../../../../src/tools/verify/rehearsal/failures/rehearse-failures.ts'
 import { plannedChange, wholeDeployment } from '../../../../src/tools/verify/rehearsal/planned-change.ts'
+import type { Difference } from '../../../../src/tools/verify/rehearsal/rehearsal.ts'
 import type { ChangeSide } from '../../../../src/tools/verify/rehearsal/sides.ts'
 import { homeOf, RELEASE_3_9 } from '../../../releases/releases.ts'
 import { THREE, zooCfg } from '../../../tools/verify/rehearsal/sample-files.ts'
 
-/** Lines of zoo.cfg, `jvm.heapMiB` and `jvm.collector`. Null removes a line. */
+/** Lines of zoo.cfg, `jvm.heapMiB`, `jvm.collector` and `container.cores`. Null removes a line. */
 type Values = Readonly<Record<string, string | null>>
 
 interface Ensemble {
   readonly facts: Parameters<typeof readStatedFlags>[0]
+  readonly release?: string
   readonly old: Values
   readonly changes: readonly Values[]
+  /** Higher values, for which a rehearsal skips the failures. */
+  readonly raises?: readonly Values[]
   /** Changes that zktune must not write, each with a failure that shows why. */
   readonly harmful?: readonly (readonly [FailureName, Values])[]
 }
@@ -35,6 +39,8 @@ interface Ensemble {
 const USUAL = { '4lw.commands.whitelist': '*', maxClientCnxns: '300', 'jvm.heapMiB': '512', 'jvm.collector': 'G1' }
 const SMALL = { tree: '20000x200B' }
 const LARGE = { tree: '150000x400B', averageWrites: '1000' }
+/** Maven lacks the Prometheus provider of later releases. */
+const RELEASE_WITH_PROVIDER = '3.9.3'
 const storesOf = (prefix: string): Values => ({
   serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory',
   [`${prefix}.keyStore.location`]: '/etc/zk-sample/key.pem',
@@ -75,6 +81,7 @@ const ENSEMBLES: Readonly<Record<string, Ensemble>> = {
       { localSessionsEnabled: 'true', localSessionsUpgradingEnabled: 'true' },
       { clientPortListenBacklog: '1024' },
       { maxClientCnxns: '250', maxCnxns: '250' },
+      { leaderServes: 'no' },
     ],
   },
   timing: {
@@ -118,6 +125,27 @@ const ENSEMBLES: Readonly<Record<string, Ensemble>> = {
     old: { ...USUAL, 'jvm.heapMiB': '1024' },
     changes: [{ 'jvm.collector': 'Z' }, { 'jvm.collector': 'Parallel' }, { 'jvm.heapMiB': '512' }],
   },
+  metrics: {
+    facts: SMALL,
+    release: RELEASE_WITH_PROVIDER,
+    old: { ...USUAL, 'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider' },
+    changes: [{ 'metricsProvider.className': null }, { 'metricsProvider.maxQueueSize': '100000' }],
+  },
+  // A machine with two cores can give half a core to each server.
+  'low CPU limit': {
+    facts: SMALL,
+    old: { ...USUAL, 'jvm.collector': null, 'container.cores': '0.25' },
+    changes: [],
+    raises: [{ 'container.cores': '0.5' }],
+    harmful: [['reconnect-storm', { 'container.cores': '0.03' }]],
+  },
+  // With a second core, Java takes G1 in place of Serial, and ZooKeeper starts more threads.
+  'one core': {
+    facts: LARGE,
+    old: { ...USUAL, 'jvm.collector': null, 'container.cores': '1' },
+    changes: [],
+    raises: [{ 'container.cores': '2' }],
+  },
   'large writes': {
     facts: { tree: '3000x16KiB', averageWrites: '200' },
     old: { ...USUAL, snapCount: '2000' },
@@ -126,30 +154,44 @@ const ENSEMBLES: Readonly<Record<string, Ensemble>> = {
   },
 }
 
-/** Test servers cannot get these. */
-const NOT_APPLIED = ['leaderServes', 'metricsProvider.className', 'metricsProvider.maxQueueSize', 'container.cores']
 const AWKWARD_CLIENTS: readonly FailureName[] = ['large-listings', 'stopped-reader', 'unread-answer']
 
-function sideOf(values: Values, { facts }: Ensemble): ChangeSide {
+function sideOf(values: Values, { facts, release = RELEASE_3_9 }: Ensemble): ChangeSide {
   const folder = join(mkdtempSync(join(tmpdir(), 'zktune-failures-')), 'conf')
   onTestFinished(() => rmSync(join(folder, '..'), { recursive: true }))
-  const { 'jvm.heapMiB': heap, 'jvm.collector': collector, ...settings } = values
+  const { 'jvm.heapMiB': heap, 'jvm.collector': collector = null, 'container.cores': cores, ...settings } = values
   const lines = [
     ...THREE.split('\n').filter((line) => !((line.split('=')[0] ?? '') in settings)),
     ...Object.entries(settings).flatMap(([key, value]) => (value === null ? [] : `${key}=${value}`)),
   ]
   // Apache reads this one only as an option.
   const isOption = (line: string): boolean => line.startsWith('jute.')
-  const options = [`-Xmx${heap}m`, `-XX:+Use${collector}GC`, ...lines.filter(isOption).map((line) => `-D${line}`)]
+  const options = [
+    `-Xmx${heap}m`,
+    ...(collector === null ? [] : [`-XX:+Use${collector}GC`]),
+    ...lines.filter(isOption).map((line) => `-D${line}`),
+  ]
   mkdirSync(folder)
   for (const [name, text] of Object.entries(
     zooCfg(`${lines.filter((line) => !isOption(line)).join('\n')}\n`, options.join(' ')),
   ))
     writeFileSync(join(folder, name), text)
-  const config = join(folder, 'zoo.cfg')
+  const config = join(folder, cores === undefined ? 'zoo.cfg' : 'zookeeper.service')
+  if (cores !== undefined)
+    writeFileSync(
+      config,
+      `[Service]\nExecStart=zkServer.sh start-foreground\nCPUQuota=${Math.round(100 * Number(cores))}%\n`,
+    )
   const production = withStatedValues(UNKNOWN_PRODUCTION, readStatedFlags(facts, []))
-  const flags = { engine: 'apache', zookeeperHome: homeOf(RELEASE_3_9), sessions: '5', javaEnv: true, hasOwnLoad: true }
+  const flags = { engine: 'apache', zookeeperHome: homeOf(release), sessions: '5', javaEnv: true, hasOwnLoad: true }
   return { plan: planFor('verify', { ...flags, config, production }), deployment: wholeDeployment(config) }
+}
+
+function recordedFailures(all: readonly Difference[]): readonly NeededFailure[] {
+  return FAILURE_NAMES.flatMap((name) => {
+    const differences = all.filter((each) => FAILURE_RECORDS.get(each.name)?.failures.includes(name))
+    return differences.length === 0 ? [] : { name, differences }
+  })
 }
 
 function outcomeText(outcome: FailureOutcome | null): string {
@@ -162,9 +204,10 @@ function outcomeText(outcome: FailureOutcome | null): string {
 test('each setting that can affect a failure has a change here', () => {
   const changes = Object.values(ENSEMBLES).flatMap((each) => [
     ...each.changes,
+    ...(each.raises ?? []),
     ...(each.harmful ?? []).map(([, values]) => values),
   ])
-  const keys = [...changes.flatMap((values) => Object.keys(values)), ...NOT_APPLIED]
+  const keys = changes.flatMap((values) => Object.keys(values))
   expect([...FAILURE_RECORDS].filter(([key, { failures }]) => failures.length > 0 && !keys.includes(key))).toEqual([])
 })
 
@@ -174,7 +217,9 @@ describe.each(Object.entries(ENSEMBLES))('%s', (_, ensemble) => {
   async function resultsOf(values: Values, only?: FailureName): Promise<readonly FailureResult[]> {
     const change = plannedChange(sideOf(ensemble.old, ensemble), sideOf({ ...ensemble.old, ...values }, ensemble))
     const differences = differencesOf(change).map(({ difference }) => difference)
-    const needed = neededFailures(change, differences).filter(({ name }) => name === (only ?? name))
+    const judged =
+      ensemble.raises?.includes(values) === true ? recordedFailures(differences) : neededFailures(change, differences)
+    const needed = judged.filter(({ name }) => name === (only ?? name))
     const options = {
       signal: new AbortController().signal,
       whyStopped: () => '',
@@ -190,7 +235,7 @@ describe.each(Object.entries(ENSEMBLES))('%s', (_, ensemble) => {
     return results
   }
 
-  test.each(ensemble.changes)(
+  test.each([...ensemble.changes, ...(ensemble.raises ?? [])])(
     '%j is no worse, except for the costs in the catalogue',
     async (values) => {
       const results = await resultsOf(values)
