@@ -81,12 +81,14 @@ describe.each(['bench', 'recommend', 'up', 'verify', 'compare'])(
       ['a hardware profile', plain, ['--profile', hardware], 700],
       ['java.env', large, [], 1_500],
       ['production', plain, ['--from', mntr, '--from', log], 896],
-      ['the tree', plain, ['--tree', '1000000x200B'], 2_048],
+      // recommend measures the heap that the user's file gives today, however large the tree is.
+      ['the tree', plain, ['--tree', '1000000x200B'], command === 'recommend' ? 1_000 : 2_048],
     ])('from %s', async (_, config, flags, heapMiB) => {
       const files = command === 'compare' ? [config, config === plain ? other : config] : ['--config', config]
       const { text, started } = await printedAndStarted([command, ...files, ...flags], 1)
       expect(started).toEqual([heapMiB])
-      expect(text).toContain(` heap ${sizeText(heapMiB * 2 ** 20)} `)
+      // compare prints only the values in which its sides differ.
+      if (command !== 'compare') expect(text).toContain(` heap ${sizeText(heapMiB * 2 ** 20)} `)
     })
   },
 )
