@@ -1,7 +1,8 @@
 /** The garbage collector of the user's servers, and their options for speed and memory. Every run on Apache ZooKeeper applies them. */
 import { withGaps, withRemarkedGap } from '../gaps/plan-gaps.ts'
 import { collectorByJava, optionName, type JvmOptions } from '../../config/deployment/jvm-options.ts'
-import { ALL_COLLECTORS, COLLECTORS, HEAP_DEFAULT_MIB, jvmFlags, jvmOptionProblem } from './jvm-options.ts'
+import { HEAP_DEFAULT_MIB } from './heap.ts'
+import { ALL_COLLECTORS, COLLECTORS, jvmFlags, jvmOptionProblem } from './jvm-options.ts'
 import type { PlanGap, RunPlan } from './plan.ts'
 import type { PlannedJvm } from './planned-jvm.ts'
 import { isMeasuredOption, isPreTouch } from '../steps/harmless-options.ts'

@@ -11,8 +11,6 @@ import { serversPerMachine } from './planned-hosts.ts'
 import { HEAP_DEFAULT_MIB, HEAPS_SHARE_MAX, heapOf } from './heap.ts'
 import { originText } from './origin.ts'
 
-export { HEAP_DEFAULT_MIB }
-
 /** Every JVM from Java 8 on has these. */
 export const COLLECTORS = ['G1', 'Serial', 'Parallel'] as const
 

@@ -7,7 +7,6 @@ import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { usableMemoryBytes } from '../../../base/io/machine-room.ts'
 import { exactRelease } from '../../../config/catalogue/release.ts'
-import { HEAP_DEFAULT_MIB } from '../../../plan/model/jvm-options.ts'
 import type { ServerToStart } from '../local-engine.ts'
 import { EndedEarly, exitText } from '../local-process.ts'
 import { RunFolders } from '../run-folders.ts'
@@ -18,7 +17,7 @@ import { JvmWatchdog } from './jvm-watchdog.ts'
 import { writeLogConfig } from './log-config.ts'
 import { splitSettings } from './restart-settings.ts'
 import { diskProperty, slowDiskAgent } from './slow-disk-agent.ts'
-import { HEAPS_SHARE_MAX } from '../../../plan/model/heap.ts'
+import { HEAP_DEFAULT_MIB, HEAPS_SHARE_MAX } from '../../../plan/model/heap.ts'
 
 interface PooledJvm {
   readonly jvm: HostJvm

@@ -12,7 +12,7 @@ import { COLLECTOR, optionName, type JvmOption, type JvmOptions } from '../../..
 import type { ServerView } from '../../../config/deployment/server-view.ts'
 import type { ServerKnowledge } from '../../../config/catalogue/knowledge.ts'
 import { ZK_SERVER } from '../../../config/formats/start-script.ts'
-import { HEAP_DEFAULT_MIB } from '../../../plan/model/jvm-options.ts'
+import { HEAP_DEFAULT_MIB } from '../../../plan/model/heap.ts'
 import { isMemberKey } from '../../../config/zoocfg/members.ts'
 import { readProperties, type PropertyEntry } from '../../../config/zoocfg/properties.ts'
 import { isSecret } from '../../../config/zoocfg/secrets.ts'
