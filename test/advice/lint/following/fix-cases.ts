@@ -83,8 +83,6 @@ const STANDALONE: readonly FixCase[] = [
     'auth-provider-class-missing',
     set('authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider'),
   ],
-  ['snapCount=1000000', 'log-files-unbounded'],
-  ['snapCount=1000000\npreAllocSize=131072', 'log-files-unbounded'],
   ['txnLogSizeLimitInKb=1000', 'log-size-limit-near-prealloc'],
   ['watchManagerName=org.apache.zookeeper.server.watch.WatchManagerOptimized', 'watch-manager-breaks-add-watch'],
   ['commitProcessor.maxReadBatchSize=5000', 'read-batch-large'],
@@ -105,6 +103,8 @@ const STANDALONE: readonly FixCase[] = [
 ]
 
 const DISTRIBUTED: readonly FixCase[] = [
+  ['snapCount=1000000', 'log-files-unbounded'],
+  ['snapCount=1000000\npreAllocSize=131072', 'log-files-unbounded'],
   ['-initLimit', 'initlimit-missing'],
   ['-syncLimit', 'synclimit-missing'],
   ['initLimit=-1', 'initlimit-or-synclimit-negative', set('initLimit=10')],

@@ -12,6 +12,7 @@ import { plannedChange } from '../../../../src/tools/verify/rehearsal/planned-ch
 import { accountOf } from '../../../../src/tools/verify/rehearsal/rehearse.ts'
 import { lastServers } from '../../../../src/tools/verify/rehearsal/script.ts'
 import { NOTHING_SHOWN } from '../../../../src/tools/verify/rehearsal/shown-state.ts'
+import { has } from '../../../support/machine.ts'
 import { accounted, sideOf } from './accounted.ts'
 import { SINGLE, THREE, UNIT, zooCfg } from './sample-files.ts'
 
@@ -44,7 +45,7 @@ test.each([
   expect(neededIn(changeOf(before, after)).map(({ name }) => name)).toEqual(names)
 })
 
-test.runIf(process.platform === 'linux').each([
+test.runIf(has('Linux')).each([
   ['a lower CPU limit needs its failures', '20%', '10%', true],
   ['a higher CPU limit needs no failure', '10%', '20%', false],
   ['a CPU limit that this machine cannot apply gets no failure', '900000%', '800000%', false],
