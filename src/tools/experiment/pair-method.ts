@@ -45,13 +45,13 @@ export interface PlannedTrial {
   readonly options: Pick<TrialOptions, 'lengthShare' | 'pacing' | 'probesDisks' | 'costs'>
 }
 
+/** Shares of the usual duration. Slices cancel the drift of the machine, but a shorter trial has a snapshot only by chance. */
+const LENGTH = { pilot: 0.5, pilotWithRate: 0.6, sliced: { apache: 0.83, other: 0.65 } }
 /**
- * Shares of the usual duration. Slices cancel the drift of the machine. But new servers gain speed during their first two seconds of
- * load, and a shorter trial has a snapshot only by chance.
+ * The time in which a built-in server compiles most of its code, on one core. With half of it, a trial gets a fifth less throughput than a
+ * benchmark. Under a share of CPU, only the ratio of the throughputs counts.
  */
-const LENGTH = { pilot: 0.5, pilotWithRate: 0.6, sliced: 0.83, throttled: 0.65 }
-/** The time in which a built-in server compiles most of its code, on one core. Under a share, the rest takes more of a trial. */
-const WARMUP_MS_PER_SERVER = { free: 850, throttled: 1_200 }
+const WARMUP_MS_PER_SERVER = { free: 1_700, throttled: 1_200 }
 /** In slices, this time at the common rate gives a median within a few percent. */
 const SLICED_RATE_MS = 1_000
 /** Fewer turns at full load do not cancel the drift of the machine. */
@@ -262,7 +262,7 @@ export class PairMethod {
     const { basis, rate, sliceMs } = this
     const slices = turn === null || sliceMs === null ? null : { turn, lengthMs: sliceMs }
     const isShorter = slices !== null && rate !== null && originOf(plan, 'durationMs').kind === 'default'
-    const sliced = basis.kind === 'cpu-shares' && plan.engine !== 'apache' ? LENGTH.throttled : LENGTH.sliced
+    const sliced = LENGTH.sliced[plan.engine === 'apache' ? 'apache' : 'other']
     const least = Math.min(1, (SLICES_MIN * (sliceMs ?? 0)) / (plan.durationMs / 2))
     const shorter = Math.max(least, sliced)
     const closed: RunPlan = { ...plan, load: { kind: 'closed' }, durationMs: plan.durationMs / 2 }
