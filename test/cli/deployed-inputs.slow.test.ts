@@ -43,8 +43,8 @@ test('compare has a row for the default heaps of two images', () => {
   ]
   const [one, other] = readArms(files, {}, []) as readonly [Arm, Arm]
   const sides = [one, other].map(({ plan }) => lintedSideOf(plan)) as [LintedSide, LintedSide]
-  const row = calculatedChange(one, other, sides).rows.find(({ key }) => key === 'jvm.heapMiB')
-  expect(row).toMatchObject({ baseline: '512', arm: '1024' })
+  const rows = calculatedChange(one, other, sides).rows.filter(({ key }) => key === 'jvm.heapMiB')
+  expect(rows).toMatchObject([{ baseline: '512', arm: '1024' }])
 })
 
 test('a run names exactly the options that its command line lacks', () => {

@@ -77,7 +77,7 @@ export function calculatedChange(baseline: Arm, arm: Arm, files: Files | null): 
     ...ignoredRows(differing, one.plan, other.plan),
     ...untested,
   ]
-  const rows = all.filter((row) => row === all.find(({ key }) => key === row.key))
+  const rows = all.filter((row, index) => index === all.findIndex(({ key }) => key === row.key))
   const forSpeed = rows.filter(({ canChangeSpeed }) => canChangeSpeed)
   const areRowsAll =
     rows.length > 0 &&
