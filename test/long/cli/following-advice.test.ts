@@ -1,4 +1,4 @@
-/** A new user in a folder with two files, who pastes every command that zktune prints into a shell. */
+/** A new user in a folder with three files, who pastes every command that zktune prints into a shell. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -22,6 +22,7 @@ const SERVERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('
 const CONFIG = `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/var/lib/zookeeper\nclientPort=2181\n${SERVERS}`
 writeFileSync(join(FOLDER, 'zoo.cfg'), CONFIG)
 writeFileSync(join(FOLDER, 'new.cfg'), `${CONFIG}snapCount=200000\n`)
+writeFileSync(join(FOLDER, 'audited.cfg'), `${CONFIG}audit.enable=true\n`)
 afterAll(() => rmSync(ROOT, { recursive: true }))
 
 interface Pasted {
@@ -65,11 +66,16 @@ test('bench, its report and history', async () => {
 })
 
 test('an inconclusive comparison, its repetition, and the command that settles it', async () => {
-  const { stdout, stderr } = await paste(`zktune compare zoo.cfg new.cfg --closed --pairs 2 ${SHORT}`)
+  const { stdout, stderr } = await paste(`zktune compare zoo.cfg audited.cfg --closed --pairs 2 ${SHORT}`)
   const again: unknown = JSON.parse((await paste('zktune rerun latest --format json')).stdout)
   expect(faultsOf(again, 'RepetitionDocument')).toEqual([])
   expect(again).toMatchObject({ verdict: 'inconclusive', result: { command: 'compare', design: { pairs: 2 } } })
   expect((await follow(stderr + stdout))[1]).toContain('--until-conclusive')
+})
+
+test('a comparison of a setting that acts differently on Apache, and the command that measures Apache', async () => {
+  const { stdout } = await paste(`zktune compare zoo.cfg new.cfg --closed --pairs 2 ${SHORT}`)
+  expect((await follow(stdout)).at(-1)).toContain('--engine apache')
 })
 
 test('a recommendation, its repetition, and the commands of its page', async () => {

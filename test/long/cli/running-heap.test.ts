@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { sizeText } from '../../../src/base/text/numbers.ts'
+import { compose } from '../../files/folder.ts'
 import { processesIn, Run } from '../../integration/command-line.ts'
 
 const home = mkdtempSync(join(tmpdir(), 'zktune-heap-'))
@@ -97,4 +98,24 @@ test('compare starts each side with its own heap', async () => {
   const { text, started } = await printedAndStarted(['compare', plain, large], 2)
   expect(started).toEqual([1_000, 1_500])
   expect(text).toMatch(/jvm.heapMiB .*\b1000 \(.*\b1500 \(/)
+})
+
+test('a rehearsal restarts a server with the processor count of its new CPU limit', async () => {
+  const [before = '', after = ''] = [3, 4].map((cpus) =>
+    written(`cpus-${cpus}/compose.yml`, compose('zookeeper:3.9', `cpus: ${cpus}, mem_limit: 4g`)),
+  )
+  const folder = mkdtempSync(join(home, 'run-'))
+  const run = new Run(['verify', '--config', before, '--change-to', after, '--engine', 'apache'], folder)
+  const seen = new Set<string>()
+  try {
+    await run.until('server', () => {
+      for (const word of processesIn(folder).flatMap(commandOf))
+        if (word.startsWith('-XX:ActiveProcessorCount=')) seen.add(word)
+      return seen.size >= 2
+    })
+  } finally {
+    run.child.kill('SIGINT')
+    await run.ended
+  }
+  expect([...seen]).toEqual(['-XX:ActiveProcessorCount=3', '-XX:ActiveProcessorCount=4'])
 })
