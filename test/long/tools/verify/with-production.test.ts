@@ -8,11 +8,11 @@ const TREE = ['--tree', '50000x1KiB', '--json']
 const STATE = [...TREE, '--watches', '20000', '--idle-sessions', '60']
 
 test('a lower heap, initLimit and connection limit pass when production fits', async () => {
-  const after = zooCfg(`${THREE.replace('Limit=10', 'Limit=40')}maxCnxns=200\n`, '-Xmx300m')
-  const rehearsal = await outcomeOf(
-    rehearseChange({ before: zooCfg(THREE.replace('Limit=10', 'Limit=60'), '-Xmx600m'), after }, ...STATE),
-    0,
-  )
+  // Without a limit, a log of 100,000 such writes fills the lower heap when a follower catches up.
+  const limited = `${THREE}txnLogSizeLimitInKb=16384\npreAllocSize=8192\n`
+  const before = zooCfg(limited.replace('Limit=10', 'Limit=60'), '-Xmx600m')
+  const after = zooCfg(`${limited.replace('Limit=10', 'Limit=40')}maxCnxns=200\n`, '-Xmx300m')
+  const rehearsal = await outcomeOf(rehearseChange({ before, after }, ...STATE), 0)
   expect(rehearsal).toMatchObject({ changes: ['initLimit', 'jvm.heapMiB', 'maxCnxns'], notRehearsed: [] })
 })
 
