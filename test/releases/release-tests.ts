@@ -101,13 +101,15 @@ export function testRelease(version: string, extent: 'servers' | 'all'): void {
       )
       const words = ['bench', '--engine', 'apache', '--zookeeper-home', home, '--heap', '128MiB', '--json']
       const load = ['--workload', join(own, 'large.ini'), '--size', '1500KiB', '--sessions', '1', '--in-flight', '1']
-      const timing = ['--closed', '--duration', '1s', '--warmup', '0']
+      // Each server keeps its last 500 writes in the heap, so a fixed time would fill it on a fast machine.
+      const timing = ['--requests', '10', '--warmup', '0']
       const run = new Run(
         [...words, '--config', join(own, 'zoo.cfg'), '--profile', 'small-cluster', ...load, ...timing],
         own,
       )
       expect(await run.ended, run.stderr).toBe(0)
-      expect((JSON.parse(run.stdout) as BenchResult).phases[0]?.errors).toEqual({})
+      const [phase] = (JSON.parse(run.stdout) as BenchResult).phases
+      expect([phase?.operations, phase?.errors]).toEqual([10, {}])
     })
 
     test('refuses to start exactly where lint reports it for this release', async () => {
