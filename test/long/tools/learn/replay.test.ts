@@ -17,6 +17,8 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }))
 
 const ROUNDS = 40
+/** Even at four times its speed, the trace then lasts longer than the shortest measurement. */
+const PAUSE_MS = 25
 
 /** Znodes of which only some belong to the recording. */
 async function prepare(client: ZooKeeperClient): Promise<void> {
@@ -34,7 +36,7 @@ async function work(client: ZooKeeperClient, name: string): Promise<void> {
     await client.setData(`/app/item-${round % 20}`, 'w'.repeat(500))
     await client.getData(`/app/item-${round % 20}`, { watch: true })
     await client.transaction().delete(lock).create(`/app/done-${name}-${round}`, 'y').commit()
-    await new Promise((resolve) => setTimeout(resolve, 10))
+    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS))
   }
 }
 
