@@ -137,7 +137,7 @@ const ENSEMBLES: Readonly<Record<string, Ensemble>> = {
     old: { ...USUAL, 'jvm.collector': null, 'container.cores': '0.25' },
     changes: [],
     raises: [{ 'container.cores': '0.5' }],
-    harmful: [['reconnect-storm', { 'container.cores': '0.03' }]],
+    harmful: [['reconnect-storm', { 'container.cores': '0.01' }]],
   },
   // With a second core, Java takes G1 in place of Serial, and ZooKeeper starts more threads.
   'one core': {
