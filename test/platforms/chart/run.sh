@@ -11,6 +11,7 @@ configure() {
   printf '%s\n' "dataDir=$1" clientPort=2181 tickTime=2000 initLimit=10 syncLimit=5 maxSessionTimeout=40000 quorumListenOnAllIPs=true \
     admin.enableServer=false "snapCount=$ZOO_SNAPCOUNT" "autopurge.purgeInterval=$ZOO_AUTOPURGE_INTERVAL" \
     "4lw.commands.whitelist=$ZOO_4LW_COMMANDS_WHITELIST"
+  env | sed -n 's/^ZOO_CFG_//p'
   for member in "${@:2}"; do echo "server.${member##*::}=${member%::*};2181"; done
 } >/conf/zoo.cfg
 

@@ -43,6 +43,6 @@ spec:
             - {name: ALLOW_ANONYMOUS_LOGIN, value: "yes"}
             - {name: JVMFLAGS, value: "{{ .Values.jvmFlags }}"}
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
-            - {name: ZOO_ENABLE_ADMIN_SERVER, value: "no"}
+            {{- toYaml .Values.extraEnvVars | nindent 12 }}
           readinessProbe: {exec: {command: [sh, -c, 'printf ruok | nc -w 5 127.0.0.1 2181 | grep imok']}, periodSeconds: 3, timeoutSeconds: 10, failureThreshold: 10}
           volumeMounts: [{name: data, mountPath: /bitnami/zookeeper}, {name: scripts, mountPath: /scripts}]
