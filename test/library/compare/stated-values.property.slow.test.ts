@@ -61,8 +61,12 @@ function effective({ settings, clients, voters, observers, splitsLog, workload }
 }
 
 function isExplained({ gaps = [] }: RunPlan, [key, value]: Stated): boolean {
-  // An ignored key has no value in the list if that could be a secret.
-  const isAbout = (gap: PlanGap): boolean => gap.value === value || (gap.kind === 'ignored' && gap.value === null)
+  const isAbout = (gap: PlanGap): boolean =>
+    gap.value === value ||
+    // An ignored key has no value in the list if that could be a secret.
+    (gap.kind === 'ignored' && gap.value === null) ||
+    // The value of a missing metrics provider lists all its lines.
+    (gap.kind === 'stand-in' && gap.value?.includes(`${key}=${value}`) === true)
   return gaps.some((gap) => [key, FLAG_NAMES[key]].includes(gap.key) && isAbout(gap) && gap.what.includes(gap.key))
 }
 
