@@ -60,7 +60,9 @@ function effective({ settings, clients, voters, observers, splitsLog, workload }
   return String(values[key] ?? settings.find((setting) => setting.key === key)?.value)
 }
 
-function isExplained({ gaps = [] }: RunPlan, [key, value]: Stated): boolean {
+function isExplained({ gaps = [], typedOrigins }: RunPlan, [key, value]: Stated): boolean {
+  // The profile `open` chooses no login, so a flag that requires one contradicts nothing.
+  if (key === 'clientAuth' && value === 'none' && typedOrigins['clients.auth'].kind === 'flag') return true
   const isAbout = (gap: PlanGap): boolean =>
     gap.value === value ||
     // An ignored key has no value in the list if that could be a secret.
