@@ -18,7 +18,7 @@ try {
   await tab.goto(pathToFileURL(sweepPage).href)
   const chart = tab.locator('figure').first()
   // The longest label of an axis can reach beyond the figure.
-  await chart.evaluate(({ style }) => (style.padding = '12px'))
+  await chart.evaluate(({ style }) => (style.padding = '12px 24px'))
   await chart.screenshot({ path: fileURLToPath(new URL('sweep.png', import.meta.url)) })
 } finally {
   await browser.close()

@@ -14,8 +14,8 @@ function shortened(command: string): string | null {
   if (command.startsWith('zktune install')) return null
   // Debian's release stands in for the download.
   if (command.includes('--engine apache')) {
-    const small = command.replace(/ --zookeeper-version \S+/, '').replace(/--tree \d+/, '--tree 1000')
-    return `${small} ${SHORT} --pairs 1 --no-costs --fresh-jvm`
+    const small = command.replaceAll(/ --zookeeper-version \S+| --costs/g, '').replace(/--tree \d+/, '--tree 1000')
+    return `${small} ${SHORT} --pairs 1 --fresh-jvm`
   }
   if (/--quick|^zktune (lint|doctor)/.test(command)) return command
   return `${command} ${SHORT}`
