@@ -2,8 +2,9 @@
  * CPU and memory of the control group of this process: a container, a systemd unit or a slice above it. Sources: cgroups(7),
  * proc_pid_mountinfo(5). `root` is the folder that holds `proc` and `sys`.
  */
-import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
+
+import { fileTextSync } from './file-text.ts'
 
 /** Version 1 reports a huge number when there is no limit. */
 const MEMORY_BYTES_MAX = 2 ** 60
@@ -123,8 +124,8 @@ function foldersOf(controller: string, root: string): readonly string[] {
       inFirst === undefined ? type === 'cgroup2' : options.split(',').includes(controller),
     )
     .map(([, top = '', point = '']) => ({
-      point: join(root, unescaped(point)),
-      names: posix.relative(unescaped(top), group).split('/').filter(Boolean),
+      point: join(root, unescapedMount(point)),
+      names: posix.relative(unescapedMount(top), group).split('/').filter(Boolean),
     }))
   const mount = mounts.findLast(({ names }) => !names.includes('..'))
   // A container can have a mount of its own group under another name.
@@ -134,7 +135,7 @@ function foldersOf(controller: string, root: string): readonly string[] {
 }
 
 /** The kernel writes a blank in a mount as `\040`, and the backslash of a systemd name as `\134`. */
-function unescaped(path: string): string {
+export function unescapedMount(path: string): string {
   return path.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(parseInt(octal, 8)))
 }
 
@@ -156,9 +157,5 @@ function wholeNumber(text: string): number | null {
 }
 
 function textIn(folder: string, file: string): string {
-  try {
-    return readFileSync(join(folder, file), 'utf8')
-  } catch {
-    return '' // not Linux, another cgroup version, or unreadable
-  }
+  return fileTextSync(join(folder, file))
 }

@@ -1,3 +1,5 @@
+import { unescapedMount } from './cgroup.ts'
+
 import fs from 'node:fs'
 import path from 'node:path'
 
@@ -48,18 +50,13 @@ export function mountIn(mountTable: string, realPath: string): Mount | null {
   let mount: Mount | null = null
   for (const line of mountTable.split('\n')) {
     const fields = line.split(' ')
-    const mountPoint = unescapeOctal(fields[4] ?? '')
+    const mountPoint = unescapedMount(fields[4] ?? '')
     const [type, source = ''] = fields.slice(fields.indexOf('-', 6) + 1)
     if (mountPoint === '' || type === undefined || fields.indexOf('-', 6) === -1) continue
     const isBelow = mountPoint === '/' || realPath === mountPoint || realPath.startsWith(`${mountPoint}/`)
     // A later mount on the same mount point hides the earlier one.
     if (isBelow && mountPoint.length >= (mount?.point.length ?? 0))
-      mount = { point: mountPoint, type, source: unescapeOctal(source) }
+      mount = { point: mountPoint, type, source: unescapedMount(source) }
   }
   return mount
-}
-
-/** The mount table escapes space, tab, newline and backslash in octal, `\040` for example. */
-function unescapeOctal(text: string): string {
-  return text.replace(/\\([0-7]{3})/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 8)))
 }

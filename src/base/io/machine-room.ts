@@ -3,6 +3,7 @@ import { existsSync, readFileSync, statfsSync, statSync } from 'node:fs'
 import os from 'node:os'
 import { join } from 'node:path'
 import { allowedCores, cgroupCores, cgroupCpuMs, cgroupMemoryBytes, cgroupMemoryUsedBytes } from './cgroup.ts'
+import { fileTextSync } from './file-text.ts'
 
 /** Memory that a process may use: the smaller of the machine's and the cgroup's. */
 export function usableMemoryBytes(): number {
@@ -47,12 +48,9 @@ export function usableCpuTimes(root = '/'): { readonly idleMs: number; readonly 
 
 /** Node leaves out the wait for a disk, which is idle time, and the work of the network stack. Source: proc_stat(5). */
 function linuxCpuTimes(root: string, allowed: readonly number[] | null): ReturnType<typeof usableCpuTimes> | null {
-  const file = join(root, 'proc/stat')
   let idleMs = 0
   let totalMs = 0
-  for (const [, core, fields = ''] of (existsSync(file) ? readFileSync(file, 'latin1') : '').matchAll(
-    /^cpu(\d+) (.+)$/gm,
-  )) {
+  for (const [, core, fields = ''] of fileTextSync(join(root, 'proc/stat')).matchAll(/^cpu(\d+) (.+)$/gm)) {
     if (allowed?.includes(Number(core)) === false) continue
     // user, nice, system, idle, iowait, irq, softirq; in hundredths of a second
     const times = fields.split(' ', 7).map((ticks) => 10 * Number(ticks))
@@ -96,9 +94,5 @@ export function openFilesLimit(): number | null {
 
 /** How often Linux has killed a process for lack of memory; 0 on other systems. */
 export function memoryKills(): number {
-  try {
-    return Number(/^oom_kill (\d+)/m.exec(readFileSync('/proc/vmstat', 'latin1'))?.[1] ?? 0)
-  } catch {
-    return 0
-  }
+  return Number(/^oom_kill (\d+)/m.exec(fileTextSync('/proc/vmstat'))?.[1] ?? 0)
 }

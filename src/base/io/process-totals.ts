@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
+import { readdirSync } from 'node:fs'
+
+import { fileTextSync, fileText } from './file-text.ts'
 
 /** USER_HZ, the time unit of proc(5): 100 on every Linux platform that Node supports. */
 const TICKS_PER_SECOND = 100
@@ -29,9 +30,8 @@ export interface ThreadTimes {
 export function threadTimes(pid: number): readonly ThreadTimes[] {
   try {
     return readdirSync(`/proc/${pid}/task`).flatMap((id) => {
-      const [cpuNs = 0, waitNs = 0, runs = 0] =
-        textOf(`/proc/${pid}/task/${id}/schedstat`)?.split(' ').map(Number) ?? []
-      const name = Number(id) === pid ? 'main' : (textOf(`/proc/${pid}/task/${id}/comm`)?.trim() ?? id)
+      const [cpuNs = 0, waitNs = 0, runs = 0] = fileTextSync(`/proc/${pid}/task/${id}/schedstat`).split(' ').map(Number)
+      const name = Number(id) === pid ? 'main' : fileTextSync(`/proc/${pid}/task/${id}/comm`, 'latin1').trim() || id
       return runs === 0 ? [] : [{ id: Number(id), name, cpuMs: cpuNs / 1e6, waitMs: waitNs / 1e6, runs }]
     })
   } catch {
@@ -45,8 +45,7 @@ export function processTotals(pid: number): ProcessTotals {
 
 /** @returns user and system time of another process since its start, in seconds; null without /proc */
 export function cpuSecondsOf(pid: number): number | null {
-  const stat = textOf(`/proc/${pid}/stat`)
-  return stat === null ? null : cpuSecondsIn(stat)
+  return cpuSecondsIn(fileTextSync(`/proc/${pid}/stat`))
 }
 
 /** As `cpuSecondsOf`, for a system with `ps` and without /proc. */
@@ -67,9 +66,12 @@ export function secondsInPsTime(time: string): number | null {
   return 60 * (60 * (24 * Number(days) + Number(hours)) + Number(minutes)) + Number(seconds.replace(',', '.'))
 }
 
-/** @returns memory that another process uses, in bytes; null without /proc */
-export function memoryBytesOf(pid: number): number | null {
-  const kib = fieldOf(`/proc/${pid}/status`, 'VmRSS')
+/**
+ * @param field `RssAnon` is the memory that the kernel cannot take back under a limit; mapped files, such as jars, do not count
+ * @returns memory that another process uses, in bytes; null without /proc
+ */
+export function memoryBytesOf(pid: number, field: 'VmRSS' | 'RssAnon' = 'VmRSS'): number | null {
+  const kib = fieldOf(`/proc/${pid}/status`, field)
   return kib === null ? null : kib * 1_024
 }
 
@@ -78,7 +80,7 @@ export function memoryBytesOf(pid: number): number | null {
  * @returns bytes; null without /proc
  */
 export async function proportionalMemoryBytes(pid: number): Promise<number | null> {
-  const kib = /^Pss:\s*(\d+)/m.exec(await readFile(`/proc/${pid}/smaps_rollup`, 'latin1').catch(() => ''))?.[1]
+  const kib = /^Pss:\s*(\d+)/m.exec(await fileText(`/proc/${pid}/smaps_rollup`))?.[1]
   return kib === undefined ? null : Number(kib) * 1_024
 }
 
@@ -92,14 +94,6 @@ export function cpuSecondsIn(stat: string): number | null {
 
 /** @returns the value of a line `name: number` in a file of proc(5) */
 function fieldOf(path: string, name: string): number | null {
-  const digits = new RegExp(`^${name}:\\s*(\\d+)`, 'm').exec(textOf(path) ?? '')?.[1]
+  const digits = new RegExp(`^${name}:\\s*(\\d+)`, 'm').exec(fileTextSync(path))?.[1]
   return digits === undefined ? null : Number(digits)
-}
-
-function textOf(path: string): string | null {
-  try {
-    return readFileSync(path, 'latin1')
-  } catch {
-    return null
-  }
 }

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { arch, hostname, release, tmpdir, type, userInfo } from 'node:os'
 import { getHeapStatistics } from 'node:v8'
 import type { Host } from '../kernel/ports.ts'
+import { fileTextSync } from './file-text.ts'
 import { homeFolder } from './own-folders.ts'
 
 /** Java's names for the processor architectures. Monitoring tools compare these values. */
@@ -37,12 +38,8 @@ export class RealHost implements Host {
   }
 
   openFilesMax(): number | null {
-    try {
-      const soft = /^Max open files\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'latin1'))?.[1]
-      return soft === undefined ? null : Number(soft)
-    } catch {
-      return null
-    }
+    const soft = /^Max open files\s+(\d+)/m.exec(fileTextSync('/proc/self/limits'))?.[1]
+    return soft === undefined ? null : Number(soft)
   }
 }
 

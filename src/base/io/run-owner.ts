@@ -3,6 +3,8 @@ import { lstatSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import { join } from 'node:path'
 
+import { fileTextSync } from './file-text.ts'
+
 /** File name, in each folder that a run has created. */
 export const OWNER_FILE = 'zktune-owner.json'
 
@@ -105,13 +107,9 @@ function isInUse(pid: number): boolean {
 
 /** @returns null when the process does not exist or is a zombie, or without /proc */
 function startTicksOf(pid: number): number | null {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-    return fields[0] === 'Z' || fields[0] === 'X' ? null : Number(fields[19])
-  } catch {
-    return null
-  }
+  const stat = fileTextSync(`/proc/${pid}/stat`)
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+  return stat === '' || fields[0] === 'Z' || fields[0] === 'X' ? null : Number(fields[19])
 }
 
 function hostHere(): string {
@@ -123,9 +121,5 @@ function hostHere(): string {
 }
 
 function bootIdHere(): string | null {
-  try {
-    return readFileSync('/proc/sys/kernel/random/boot_id', 'latin1').trim()
-  } catch {
-    return null
-  }
+  return fileTextSync('/proc/sys/kernel/random/boot_id').trim() || null
 }

@@ -1,3 +1,5 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+
 /**
  * Waits for `work` until the signal aborts. Later failures of `work` are ignored.
  * @returns null when the signal aborted first
@@ -19,4 +21,9 @@ export async function untilAborted<T>(work: Promise<T>, signal: AbortSignal): Pr
     signal.removeEventListener('abort', onAbort)
     work.catch(() => undefined)
   }
+}
+
+/** Resolves after the time, or as soon as the signal aborts. */
+export async function pause(ms: number, signal: AbortSignal): Promise<void> {
+  await sleep(ms, undefined, { signal }).catch(() => undefined)
 }

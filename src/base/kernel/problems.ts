@@ -34,9 +34,13 @@ export function gather<T>(problems: Problem[], step: () => T): T | null {
   try {
     return step()
   } catch (error) {
-    if (error instanceof InvalidInput) problems.push(...error.problems)
-    else if (error instanceof ZktuneError) problems.push(error)
-    else throw error
+    addProblems(problems, error)
     return null
   }
+}
+
+/** Adds the problems of a ZktuneError, and rethrows any other error. */
+export function addProblems(problems: Problem[], error: unknown): void {
+  if (!(error instanceof ZktuneError)) throw error
+  problems.push(...(error instanceof InvalidInput ? error.problems : [error]))
 }

@@ -1,5 +1,6 @@
+import { addProblems } from '../../base/kernel/problems.ts'
 import { AgentConnection } from '../../harness/hosts/agent-connection.ts'
-import { gather, type Problem } from '../../base/kernel/problems.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
 import type { CleanedHost } from '../shell/documents.ts'
 import { readHosts } from '../../library/plan/plan-hosts.ts'
 import type { Shell } from '../shell/shell.ts'
@@ -27,9 +28,7 @@ export async function cleanHosts(
           await agent.close()
         }
       } catch (error) {
-        gather(problems, () => {
-          throw error
-        })
+        addProblems(problems, error)
         return []
       }
     }),

@@ -1,3 +1,4 @@
+import { signalProcess } from '../../base/io/signal-process.ts'
 import type { LocalRunningServer } from '../../harness/ensemble/local-ensemble.ts'
 
 const POLL_MS = 500
@@ -55,7 +56,7 @@ export class ServerWatch {
 
   async #look(): Promise<void> {
     for (const [id, changed] of this.#changed) {
-      if (changed.state === 'returned' && !isAlive(changed.pid)) this.#onGone(id, 'ended again')
+      if (changed.state === 'returned' && !signalProcess(changed.pid, 0)) this.#onGone(id, 'ended again')
     }
     if (![...this.#changed.values()].some(({ state }) => state === 'gone')) return
     const servers = (await this.#ensemble?.servers()) ?? []
@@ -64,14 +65,5 @@ export class ServerWatch {
       this.#changed.set(id, { state: 'returned', pid })
       this.#say(`Server ${id} is running again (pid ${pid}, ${role}).`)
     }
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch {
-    return false
   }
 }

@@ -1,5 +1,6 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { fileTextSync } from '../../base/io/file-text.ts'
 import { explainSystemError } from '../../base/io/system-error.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 
@@ -22,12 +23,8 @@ export function writePidFile(dataDir: string): void {
 
 /** @returns null without a valid pid file. The process may have ended */
 export function readPidFile(dataDir: string): number | null {
-  try {
-    const pid = Number(readFileSync(join(dataDir, PID_FILE), 'utf8'))
-    return Number.isSafeInteger(pid) && pid > 0 ? pid : null
-  } catch {
-    return null
-  }
+  const pid = Number(fileTextSync(join(dataDir, PID_FILE)))
+  return Number.isSafeInteger(pid) && pid > 0 ? pid : null
 }
 
 /** Does not remove the file of another process. */

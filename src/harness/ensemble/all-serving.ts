@@ -1,5 +1,6 @@
 /** Waits until started servers serve clients. */
 import { setTimeout as delay } from 'node:timers/promises'
+import { untilAborted } from '../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { isSilentLeader } from './apache/silent-leader.ts'
 import { askServer, parseRole, isNotServing, LOCAL_ASK_TIMEOUT_MS } from './four-letter-word.ts'
@@ -35,18 +36,14 @@ export async function allServing(servers: readonly LocalServer[], { timeoutMs, s
     while ((waiting = await unsettled(servers)).length > 0) await delay(ROLE_POLL_MS)
   }
   let deadline: NodeJS.Timeout | undefined
-  let onAbort: (() => void) | undefined
-  const gaveUp = new Promise<never>((_, reject) => {
+  const late = new Promise<never>((_, reject) => {
     deadline = setTimeout(() => reject(notReady(waiting, servers, timeoutMs)), timeoutMs)
-    onAbort = () => reject(interrupted())
-    signal?.addEventListener('abort', onAbort)
-    if (signal?.aborted === true) onAbort()
   })
   try {
-    await Promise.race([all(), gaveUp])
+    const work = Promise.race([all(), late])
+    if ((await (signal ? untilAborted(work, signal) : work)) === null) throw interrupted()
   } finally {
     clearTimeout(deadline)
-    if (onAbort !== undefined) signal?.removeEventListener('abort', onAbort)
   }
 }
 

@@ -1,54 +1,45 @@
 import { existsSync, rmSync, statfsSync } from 'node:fs'
-import { open, type FileHandle } from 'node:fs/promises'
+import { open } from 'node:fs/promises'
 import { join } from 'node:path'
+import { errnoOf } from '../../base/io/system-error.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import type { DiskDisturbance } from './ensemble.ts'
 
 /** Filling a larger file system could harm other programs of the machine. */
 const SIZE_MAX_BYTES = 4 * 2 ** 30
 const CHUNKS = [1024 * 1024, 4_096].map((sizeBytes) => Buffer.alloc(sizeBytes, 'zktune '))
 const REFILL_MS = 50
 
-/** Fills a file system with one file, and keeps it full when other programs free space. */
-export class DiskFiller {
-  readonly #path: string
-  readonly #file: FileHandle
-  readonly #timer: NodeJS.Timeout
-  #filling: Promise<void> = Promise.resolve()
-  #isOver = false
-
-  private constructor(path: string, file: FileHandle) {
-    this.#path = path
-    this.#file = file
-    this.#timer = setInterval(() => {
-      this.#filling = this.#filling.then(() => this.#fill())
-    }, REFILL_MS)
-  }
-
-  /** @param folder that is removed after the run, so that no file stays behind if this process is killed */
-  static async begin(folder: string): Promise<DiskFiller> {
-    requireSmallDisk(folder)
-    const path = join(folder, 'filler')
-    const filler = new DiskFiller(path, await open(path, 'w'))
-    await filler.#fill()
-    return filler
-  }
-
-  async end(): Promise<void> {
-    this.#isOver = true
-    clearInterval(this.#timer)
-    await this.#filling
-    await this.#file.close()
-    rmSync(this.#path, { force: true })
-  }
-
-  async #fill(): Promise<void> {
+/**
+ * Fills a file system with one file, and keeps it full when other programs free space.
+ *
+ * @param folder that is removed after the run, so that no file stays behind if this process is killed
+ */
+export async function fillDisk(folder: string): Promise<DiskDisturbance> {
+  requireSmallDisk(folder)
+  const path = join(folder, 'filler')
+  const file = await open(path, 'w')
+  let isOver = false
+  const fill = async (): Promise<void> => {
     for (const chunk of CHUNKS) {
       try {
-        while (!this.#isOver) await this.#file.write(chunk)
+        while (!isOver) await file.write(chunk)
       } catch (error) {
-        if ((error as NodeJS.ErrnoException).code !== 'ENOSPC') throw error
+        if (errnoOf(error) !== 'ENOSPC') throw error
       }
     }
+  }
+  let filling = fill()
+  await filling
+  const timer = setInterval(() => void (filling = filling.then(fill)), REFILL_MS)
+  return {
+    async end() {
+      isOver = true
+      clearInterval(timer)
+      await filling
+      await file.close()
+      rmSync(path, { force: true })
+    },
   }
 }
 

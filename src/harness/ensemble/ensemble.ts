@@ -186,3 +186,10 @@ export interface Ensemble extends AsyncDisposable {
   /** Same as disposing the ensemble. Further calls have no effect. */
   stop(): Promise<void>
 }
+
+/** The two ways to end an ensemble. Only the first call does the work. */
+export function stoppingOnce(work: () => Promise<void>): Pick<Ensemble, 'stop' | typeof Symbol.asyncDispose> {
+  let stopped: Promise<void> | undefined
+  const stop = (): Promise<void> => (stopped ??= work())
+  return { stop, [Symbol.asyncDispose]: stop }
+}

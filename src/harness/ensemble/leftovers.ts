@@ -1,7 +1,6 @@
 /** Folders and server processes that crashed runs have left on this machine. */
 import { readdirSync, rmSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import {
   processStatus,
   isFromEarlierBoot,
@@ -10,6 +9,7 @@ import {
   type ProcessMark,
   type RunOwner,
 } from '../../base/io/run-owner.ts'
+import { endProcess } from '../../base/io/signal-process.ts'
 
 export interface Leftover {
   /** The folder in which the owner file was found. */
@@ -40,7 +40,6 @@ export interface Found {
 }
 
 const STOP_DEADLINE_MS = 4_000
-const POLL_MS = 20
 
 /** @param parents folders that may contain run folders; missing ones are ignored */
 export function findLeftovers(parents: readonly string[]): Found {
@@ -77,7 +76,9 @@ export function findLeftovers(parents: readonly string[]): Found {
 export async function removeLeftover({ folder, folders }: Leftover): Promise<void> {
   const owner = readOwner(folder)
   if (owner === null || whyInUse(owner) !== null) return
-  if (!isFromEarlierBoot(owner)) await Promise.all(owner.servers.map(endServer))
+  const end = (server: ProcessMark): Promise<void> =>
+    endProcess(server.pid, () => processStatus(server) === 'alive', STOP_DEADLINE_MS)
+  if (!isFromEarlierBoot(owner)) await Promise.all(owner.servers.map(end))
   for (const each of folders) if (isOfRun(each, owner)) rmSync(each, { recursive: true, force: true, maxRetries: 3 })
 }
 
@@ -99,22 +100,6 @@ function whyInUse(owner: RunOwner): string | null {
 function isOfRun(folder: string, { process: mark, startedAt }: RunOwner): boolean {
   const owner = isRunFolder(basename(folder)) ? readOwner(folder) : null
   return owner?.startedAt === startedAt && owner.process.pid === mark.pid
-}
-
-async function endServer(server: ProcessMark): Promise<void> {
-  const signal = (name: NodeJS.Signals): void => {
-    try {
-      if (processStatus(server) === 'alive') process.kill(server.pid, name)
-    } catch {
-      // the process has ended in the meantime
-    }
-  }
-  signal('SIGTERM')
-  const deadlineMs = performance.now() + STOP_DEADLINE_MS
-  while (processStatus(server) === 'alive' && performance.now() < deadlineMs) {
-    await sleep(POLL_MS)
-  }
-  signal('SIGKILL')
 }
 
 function runFoldersIn(parent: string): string[] {

@@ -1,7 +1,7 @@
-import { readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { constants } from 'node:os'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { fileTextSync } from '../../base/io/file-text.ts'
 import { memoryKills } from '../../base/io/machine-room.ts'
 import { type ErrorFacts, ZktuneError } from '../../base/kernel/errors.ts'
 import type { ServerRole } from '../../engine/process/server-message.ts'
@@ -70,13 +70,7 @@ export function nodeArguments(entry: URL): string[] {
 
 /** @returns the last lines of a server's output for error messages; empty when there is none */
 export function tailOf(path: string, count = TAIL_LINES): string {
-  let text: string
-  try {
-    text = readFileSync(path, 'utf8')
-  } catch {
-    return ''
-  }
-  return lastLines(text, count)
+  return lastLines(fileTextSync(path), count)
 }
 
 export function lastLines(text: string, count = TAIL_LINES): string {

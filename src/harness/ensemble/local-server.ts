@@ -1,25 +1,34 @@
-import type { DiskModel } from '../../base/kernel/disk-model.ts'
-import type { TlsClientOptions } from '../../base/kernel/ports.ts'
-import type { PeerPorts } from './link-relay.ts'
-import type { ServerPaths } from './run-folders.ts'
+import { askServer } from './four-letter-word.ts'
+import type { ServerToStart } from './local-engine.ts'
 import type { ServerProcess } from './local-process.ts'
 
 /** A server of a local ensemble, with its current process. */
-export interface LocalServer {
-  readonly paths: ServerPaths
-  /** Address on which it listens. */
-  readonly host: string
-  readonly clientPort: number
-  /** How zktune connects to the client port; null without TLS. */
-  readonly tls: TlsClientOptions | null
+export interface LocalServer extends Pick<
+  ServerToStart,
+  'paths' | 'host' | 'clientPort' | 'tls' | 'relayPorts' | 'disk'
+> {
   /** Null without an AdminServer. */
   adminPort: number | null
   /** Null without a REST gateway. */
   readonly gatewayPort: number | null
-  /** Relay ports through which the server reaches the others, by server id; only for servers with a link. */
-  readonly relayPorts: ReadonlyMap<number, PeerPorts>
-  /** The disk that it emulates; null: none. */
-  readonly disk: DiskModel | null
   /** The latest process; replaced by each restart. */
   process: ServerProcess
+}
+
+export async function byServerId<Value>(
+  servers: readonly LocalServer[],
+  valueOf: (server: LocalServer) => Promise<Value>,
+): Promise<ReadonlyMap<number, Value>> {
+  return new Map(await Promise.all(servers.map(async (server) => [server.paths.id, await valueOf(server)] as const)))
+}
+
+/** Sends a four-letter word. An answer is empty if there was none in time. */
+export function askAll(
+  servers: readonly LocalServer[],
+  word: string,
+  timeoutMs: number,
+): Promise<ReadonlyMap<number, string>> {
+  return byServerId(servers, ({ host, clientPort: port, tls }) =>
+    askServer({ host, port }, word, timeoutMs, tls).catch(() => ''),
+  )
 }

@@ -3,7 +3,7 @@ import { apacheEngine } from './apache/apache-engine.ts'
 import { findZooKeeper } from './apache/find-zookeeper.ts'
 import { requireClasses } from './apache/required-classes.ts'
 import type { Ensemble } from './ensemble.ts'
-import { RemoteEnsemble } from './remote/remote-ensemble.ts'
+import { connectEnsemble } from './remote/remote-ensemble.ts'
 import { startPlannedEnsemble } from './start-ensemble.ts'
 import type { RunOptions } from './ensemble-options.ts'
 
@@ -20,15 +20,9 @@ export async function requireEngine({ apache, settings }: RunPlan): Promise<void
 
 /**
  * Starts the ensemble of a plan, or connects to a remote one.
- * @throws ZktuneError see `startEnsemble`; for a remote ensemble, see `RemoteEnsemble.connect`
+ * @throws ZktuneError see `startEnsemble`; for a remote ensemble, see `connectEnsemble`
  */
 export async function openEnsemble(plan: RunPlan, options: RunOptions = {}): Promise<Ensemble> {
   if (plan.remote === null) return await startPlannedEnsemble(plan, options)
-  const { signal, onLeftBehind } = options
-  return await RemoteEnsemble.connect(plan.remote, {
-    chroot: plan.remote.chroot,
-    provesUser: plan.clients.auth === 'digest',
-    ...(signal === undefined ? {} : { signal }),
-    ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
-  })
+  return await connectEnsemble(plan.remote, { ...options, provesUser: plan.clients.auth === 'digest' })
 }

@@ -1,4 +1,4 @@
-import { createServer, type Server, type Socket } from 'node:net'
+import { createServer, type Server, type Socket, type AddressInfo } from 'node:net'
 import { randomInt } from 'node:crypto'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { LOOPBACK } from './server-config.ts'
@@ -80,7 +80,7 @@ export async function holdPortsFrom(first: number, count: number): Promise<HeldP
 }
 
 function heldPorts(held: readonly Server[]): HeldPorts {
-  const ports = held.map(portOf)
+  const ports = held.map((server) => (server.address() as AddressInfo).port)
   const release = (): Promise<void> => closeAll(held)
   return { ports, release, [Symbol.asyncDispose]: release }
 }
@@ -88,20 +88,11 @@ function heldPorts(held: readonly Server[]): HeldPorts {
 /** @returns null when the port is not available */
 function listenOn(port: number, { host = LOOPBACK, onConnection }: HoldOptions = {}): Promise<Server | null> {
   return new Promise((resolve) => {
-    if (port > 65_535) {
-      resolve(null)
-      return
-    }
+    if (port > 65_535) return resolve(null)
     const server = createServer({ noDelay: true }, onConnection ?? ((socket) => socket.destroy()))
     server.once('error', () => resolve(null))
     server.listen({ host, port, exclusive: true }, () => resolve(server))
   })
-}
-
-function portOf(server: Server): number {
-  const address = server.address()
-  if (address === null || typeof address === 'string') throw new TypeError('a reserved port must have an address')
-  return address.port
 }
 
 async function closeAll(servers: readonly Server[]): Promise<void> {

@@ -77,13 +77,7 @@ async function prepare(
   signal?: AbortSignal,
 ): Promise<PreparedTree> {
   const { writeTree } = await import('../state/write-tree.ts')
-  const made = await RunFolders.make({
-    replicas: 0,
-    dataParent: parent,
-    logParent: null,
-    splitsLog: false,
-    folder: null,
-  })
+  const made = await RunFolders.make({ replicas: 0, dataParent: parent })
   if (removedAtExit.push(made) === 1) process.on('exit', removePreparedTrees)
   const folders = made.roots.map((root) => join(root, 'tree'))
   const folder = folders.at(-1) ?? made.run

@@ -1,5 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 
+import { signalProcess } from '../../base/io/signal-process.ts'
+
 /** Waits for the end of its input, which closes when this process ends in any way, and wakes the processes. */
 const GUARD = 'read -r line; for pid; do kill -CONT "$pid" 2>/dev/null; done'
 
@@ -39,12 +41,12 @@ export class ProcessPauses implements Disposable {
   }
 
   pause(pid: number): void {
-    if (!this.#paused.has(pid)) signal(pid, 'SIGSTOP')
+    if (!this.#paused.has(pid)) signalProcess(pid, 'SIGSTOP')
     this.#paused.add(pid)
   }
 
   resume(pid: number): void {
-    if (this.#paused.delete(pid)) signal(pid, 'SIGCONT')
+    if (this.#paused.delete(pid)) signalProcess(pid, 'SIGCONT')
   }
 
   pauseAll(): void {
@@ -58,13 +60,5 @@ export class ProcessPauses implements Disposable {
   [Symbol.dispose](): void {
     this.resumeAll()
     this.#guard?.kill('SIGKILL')
-  }
-}
-
-function signal(pid: number, name: NodeJS.Signals): void {
-  try {
-    process.kill(pid, name)
-  } catch {
-    // the process has ended
   }
 }

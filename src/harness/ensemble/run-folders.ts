@@ -29,12 +29,12 @@ interface RunFoldersOptions {
   /** The servers that run on this machine. Absent: all, from 1 to `replicas`. */
   readonly ids?: readonly number[]
   /** Existing folders in which the run creates subfolders for data and logs; null: next to the configurations. */
-  readonly dataParent: string | null
-  readonly logParent: string | null
+  readonly dataParent?: string | null
+  readonly logParent?: string | null
   /** Store the transaction log in a folder of its own. Always the case with `logParent`. */
-  readonly splitsLog: boolean
+  readonly splitsLog?: boolean
   /** A permanent folder that may contain the data of an earlier run; null: a new temporary folder. */
-  readonly folder: string | null
+  readonly folder?: string | null
   /** Keep temporary folders: `zktune clean` does not remove them. Default false. */
   readonly isKept?: boolean
   /** Voters and quorum rules, as returned by `ensembleForm`. They must match an existing permanent folder. */
@@ -64,58 +64,10 @@ export class RunFolders {
   #owner: RunOwner | null
 
   private constructor(
-    run: string,
-    servers: readonly ServerPaths[],
-    roots: readonly string[],
-    isTemporary: boolean,
-    dataFolder: string,
-    isKept: boolean,
-  ) {
-    this.run = run
-    this.servers = servers
-    this.roots = roots
-    this.isFresh = !servers.some((paths) => existsSync(join(paths.dataDir, dataFolder)))
-    this.#isForApache = dataFolder === 'version-2'
-    this.isTemporary = isTemporary
-    this.#owner = isTemporary ? newOwner(roots, isKept) : null
-    if (this.#owner !== null) writeOwner(this.#owner)
-  }
-
-  /**
-   * @throws ZktuneError DiskFailed, or ForeignData when `folder` contains an ensemble with other members or another
-   * engine's data
-   */
-  static async make(options: RunFoldersOptions): Promise<RunFolders> {
-    if (options.folder !== null) {
-      const run = resolve(options.folder)
-      refuseFile(run)
-      refuseOtherSize(run, options.replicas)
-      if (options.form !== undefined) refuseOtherForm(run, options.form)
-      return RunFolders.#lay({ run, dataRoot: null, logRoot: null }, options, false)
-    }
-    const run = await freshFolder(scratchFolder())
-    const roots: string[] = [run]
-    try {
-      const rootIn = async (parent: string | null): Promise<string | null> => {
-        if (parent === null) return null
-        const root = await freshFolder(resolve(parent))
-        roots.push(root)
-        return root
-      }
-      const dataRoot = await rootIn(options.dataParent)
-      const logRoot = await rootIn(options.logParent)
-      return RunFolders.#lay({ run, dataRoot, logRoot }, options, true)
-    } catch (error) {
-      for (const root of roots) rmSync(root, { recursive: true, force: true })
-      throw error
-    }
-  }
-
-  static #lay(
     roots: { readonly run: string; readonly dataRoot: string | null; readonly logRoot: string | null },
-    { replicas, ids, splitsLog, dataFolder = 'zktune-1', isKept = false }: RunFoldersOptions,
+    { replicas, ids, splitsLog = false, dataFolder = 'zktune-1', isKept = false }: RunFoldersOptions,
     isTemporary: boolean,
-  ): RunFolders {
+  ) {
     const servers: ServerPaths[] = []
     for (const id of ids ?? Array.from({ length: replicas }, (_, index) => index + 1)) {
       const name = `server-${id}`
@@ -136,9 +88,46 @@ export class RunFolders {
       if (paths.dataLogDir !== null) makeFolders(paths.dataLogDir)
       servers.push(paths)
     }
-    const made = [roots.run, roots.dataRoot, roots.logRoot].filter((root) => root !== null)
     for (const { dataDir } of servers) refuseOtherEngine(dataDir, dataFolder)
-    return new RunFolders(roots.run, servers, made, isTemporary, dataFolder, isKept)
+    this.run = roots.run
+    this.servers = servers
+    this.roots = [roots.run, roots.dataRoot, roots.logRoot].filter((root) => root !== null)
+    this.isFresh = !servers.some((paths) => existsSync(join(paths.dataDir, dataFolder)))
+    this.#isForApache = dataFolder === 'version-2'
+    this.isTemporary = isTemporary
+    this.#owner = isTemporary ? newOwner(this.roots, isKept) : null
+    if (this.#owner !== null) writeOwner(this.#owner)
+  }
+
+  /**
+   * @throws ZktuneError DiskFailed, or ForeignData when `folder` contains an ensemble with other members or another
+   * engine's data
+   */
+  static async make(options: RunFoldersOptions): Promise<RunFolders> {
+    const { folder = null, dataParent = null, logParent = null } = options
+    if (folder !== null) {
+      const run = resolve(folder)
+      refuseFile(run)
+      refuseOtherSize(run, options.replicas)
+      if (options.form !== undefined) refuseOtherForm(run, options.form)
+      return new RunFolders({ run, dataRoot: null, logRoot: null }, options, false)
+    }
+    const run = await freshFolder(scratchFolder())
+    const roots: string[] = [run]
+    try {
+      const rootIn = async (parent: string | null): Promise<string | null> => {
+        if (parent === null) return null
+        const root = await freshFolder(resolve(parent))
+        roots.push(root)
+        return root
+      }
+      const dataRoot = await rootIn(dataParent)
+      const logRoot = await rootIn(logParent)
+      return new RunFolders({ run, dataRoot, logRoot }, options, true)
+    } catch (error) {
+      for (const root of roots) rmSync(root, { recursive: true, force: true })
+      throw error
+    }
   }
 
   /**

@@ -5,16 +5,16 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { ProbeKind } from '../../engine/process/server-probe.ts'
 import { allServing, type WaitOptions } from './all-serving.ts'
-import { DiskFiller } from './disk-filler.ts'
+import { fillDisk } from './disk-filler.ts'
 import type { DiskDisturbance, ServerControl, ServerFootprint, ServerReturn } from './ensemble.ts'
-import { askServer } from './four-letter-word.ts'
 import type { LinkRelays } from './link-relay.ts'
 import type { LocalServer } from './local-server.ts'
 import type { ServerProcess } from './local-process.ts'
+import { askAll } from './local-server.ts'
 import { ProcessPauses } from './process-pauses.ts'
 import { flushSnapshotsOf, footprintOf } from './server-footprint.ts'
-import { SlowSyncs } from './slow-syncs.ts'
 import { pollPauseMs } from './poll-pause.ts'
+import { slowSyncs } from './slow-syncs.ts'
 
 const STOP_DEADLINE_MS = 5_000
 const LISTEN_POLL_MS = 5
@@ -76,12 +76,8 @@ export class LocalServerControl implements ServerControl {
     return flushSnapshotsOf(this.#serverOf(id).paths, this.#options.dataFolder)
   }
 
-  async ask(word: string, timeoutMs: number): Promise<ReadonlyMap<number, string>> {
-    const answers = this.#servers.map(async ({ paths, host, clientPort, tls }) => {
-      const answer = await askServer({ host, port: clientPort }, word, timeoutMs, tls).catch(() => '')
-      return [paths.id, answer] as const
-    })
-    return new Map(await Promise.all(answers))
+  ask(word: string, timeoutMs: number): Promise<ReadonlyMap<number, string>> {
+    return askAll(this.#servers, word, timeoutMs)
   }
 
   allowExit(id: number): void {
@@ -102,12 +98,12 @@ export class LocalServerControl implements ServerControl {
   }
 
   async slowDisk(id: number, delayMs: number): Promise<DiskDisturbance> {
-    return await SlowSyncs.begin(this.#serverOf(id).process.pid, delayMs)
+    return await slowSyncs(this.#serverOf(id).process.pid, delayMs)
   }
 
   async fillDisk(id: number): Promise<DiskDisturbance> {
     const { dataDir, dataLogDir } = this.#serverOf(id).paths
-    return await DiskFiller.begin(dirname(dataLogDir ?? dataDir))
+    return await fillDisk(dirname(dataLogDir ?? dataDir))
   }
 
   disturbLink(one: number, other: number, delayMs: number): () => void {

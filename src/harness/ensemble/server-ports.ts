@@ -15,16 +15,7 @@ export async function choosePorts(
   await using clients = firstClientPort === null ? null : await holdPortsFrom(firstClientPort, replicas)
   await using others = await holdFreePorts(replicas * PORTS_PER_SERVER)
   return Array.from({ length: replicas }, (_, index) => {
-    const [client, peer, election, admin, gateway] = others.ports.slice(index * PORTS_PER_SERVER)
-    if (
-      client === undefined ||
-      peer === undefined ||
-      election === undefined ||
-      admin === undefined ||
-      gateway === undefined
-    ) {
-      throw new RangeError('too few ports')
-    }
+    const [client = 0, peer = 0, election = 0, admin = 0, gateway = 0] = others.ports.slice(index * PORTS_PER_SERVER)
     return { client: clients?.ports[index] ?? client, peer, election, admin, gateway: hasGateway ? gateway : null }
   })
 }

@@ -34,12 +34,14 @@ const DEFAULT_SETTINGS: readonly ConfigLine[] = [
  * @throws ZktuneError PortInUse, ServerFailed, Timeout, Interrupted or DiskFailed, or the error with which a server
  * refused to start
  */
-export function startEnsemble(options: EnsembleOptions = {}): Promise<LocalEnsemble> {
+export async function startEnsemble(options: EnsembleOptions = {}): Promise<LocalEnsemble> {
   for (const warning of optionWarnings(options)) process.emitWarning(warning, 'ZktuneWarning')
   const clientAuth = options.tls === 'server' ? { 'ssl.clientAuth': 'none' } : {}
   const given = Object.entries({ ...clientAuth, ...options.settings }).map(([key, value]) => ({ key, value }))
   const settings = [...DEFAULT_SETTINGS.filter(({ key }) => !given.some((setting) => setting.key === key)), ...given]
-  return startWithEngine(options.replicas ?? options.servers ?? 3, settings, options)
+  // A missing installation is reported before any folder is created.
+  const engine = await engineFor(options)
+  return await startLocalEnsemble(options.replicas ?? options.servers ?? 3, settings, options, engine)
 }
 
 /**
@@ -75,13 +77,4 @@ export async function startPlannedEnsemble(
     if (!(error instanceof ZktuneError) || tree === null) throw error
     throw withTreeCause(error, plan, tree)
   }
-}
-
-/** Looks for the required software first, so that a missing installation is reported before any folder is created. */
-async function startWithEngine(
-  voters: number,
-  settings: readonly ConfigLine[],
-  options: EnsembleOptions,
-): Promise<LocalEnsemble> {
-  return await startLocalEnsemble(voters, settings, options, await engineFor(options))
 }

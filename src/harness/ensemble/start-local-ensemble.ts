@@ -1,7 +1,7 @@
 /** Creates the folders of an ensemble, and starts it on ports that are free. */
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { ensembleForm } from './ensemble-form.ts'
-import { openNetwork } from './ensemble-network.ts'
+import { openNetwork, type EnsembleNetwork } from './ensemble-network.ts'
 import type { EnsembleOptions, EnsemblePart } from './ensemble-options.ts'
 import { markCopy } from './kept-copy.ts'
 import { builtinEngine, type LocalEngine } from './local-engine.ts'
@@ -35,26 +35,23 @@ export async function startLocalEnsemble(
     })
   }
   const folders = await RunFolders.make({
+    ...options,
     replicas,
     ...(part === null ? {} : { ids: part.ids }),
     form: ensembleForm(voters, settings),
-    dataParent: options.dataParent ?? null,
-    logParent: options.logParent ?? null,
-    splitsLog: options.splitsLog ?? false,
-    folder: options.folder ?? null,
     isKept: options.keep ?? false,
     dataFolder: engine.dataFolder,
   })
   const isKept = options.keep === true || !folders.isTemporary
-  const removeFolders = (): void => {
-    if (!isKept) folders.removeNow()
-  }
   let firstClientPort = options.firstClientPort ?? null
   for (let attempt = 1; ; attempt++) {
+    let network: EnsembleNetwork | undefined
     try {
       if (attempt === 1) await giveTree(folders, options.tree ?? null, engine)
-      return await startOnPorts(folders, voters, settings, { ...options, firstClientPort }, engine, { isKept, part })
+      network = await openNetwork(folders, voters, settings, { ...options, firstClientPort }, part)
+      return await startServers(folders, network, settings, options, engine, isKept)
     } catch (error) {
+      network?.relays.close()
       const isPortTaken = error instanceof ZktuneError && error.code === 'PortInUse'
       if (isPortTaken && firstClientPort !== null && options.onOtherPorts !== undefined) {
         options.onOtherPorts(error.where)
@@ -66,7 +63,7 @@ export async function startLocalEnsemble(
       const isEmptyTest = !isKept && (options.tree ?? null) === null
       if (error instanceof LateMinority && canUseOtherPorts && isEmptyTest && attempt === 1) continue
       await engine.close()
-      removeFolders()
+      if (!isKept) folders.removeNow()
       throw error
     }
   }
@@ -84,21 +81,4 @@ async function giveTree(folders: RunFolders, tree: StartingTree | null, { dataFo
   }
   if (tree.login !== null && !folders.isTemporary) markCopy(folders.run)
   await copyTree(tree, folders.servers, dataFolder)
-}
-
-async function startOnPorts(
-  folders: RunFolders,
-  voters: number,
-  settings: readonly ConfigLine[],
-  options: EnsembleOptions,
-  engine: LocalEngine,
-  { isKept, part }: { readonly isKept: boolean; readonly part: EnsemblePart | null },
-): Promise<LocalEnsemble> {
-  const network = await openNetwork(folders, voters, settings, options, part)
-  try {
-    return await startServers(folders, network, settings, options, engine, isKept)
-  } catch (error) {
-    network.relays.close()
-    throw error
-  }
 }

@@ -1,9 +1,11 @@
 /** Writes the files of the servers, starts their processes and watches them. */
+import { hostPortText } from '../../config/zoocfg/server-line.ts'
 import { allServing, interrupted } from './all-serving.ts'
 import type { EnsembleNetwork } from './ensemble-network.ts'
 import { READY_TIMEOUT_MS, APACHE_READY_TIMEOUT_MS, type EnsembleOptions } from './ensemble-options.ts'
+import { stoppingOnce } from './ensemble.ts'
 import type { LocalEngine } from './local-engine.ts'
-import { LocalEnsemble } from './local-ensemble.ts'
+import { LocalEnsemble, serverReadings, stopServer } from './local-ensemble.ts'
 import type { Exit, ServerProcess } from './local-process.ts'
 import type { LocalServer } from './local-server.ts'
 import type { RunFolders, ServerPaths } from './run-folders.ts'
@@ -110,22 +112,33 @@ export async function startServers(
     if (server.adminPort !== null && !(await engine.hasAdminServer(server.paths))) server.adminPort = null
   }
   const endBound = options.boundsDisk === true && !isKept ? boundDiskUse(started, engine.dataFolder) : null
-  return new LocalEnsemble(engine, started, {
-    control,
+  const login = options.sasl === true ? sasl : null
+  return {
+    kind: engine.kind,
+    get software() {
+      return engine.software
+    },
+    get jvms() {
+      return engine.jvms
+    },
+    hosts: started.map(({ host, clientPort }) => hostPortText({ host, port: clientPort })).join(','),
+    chroot: '',
     bootMs,
     folder: folders.run,
-    hasUserData: options.hasUserData ?? false,
     tls,
     digest: options.copyLogin ?? null,
-    sasl: options.sasl === true ? sasl : null,
-    onStopping: () => {
+    sasl: login?.login ?? null,
+    saslFiles: login?.files ?? null,
+    control,
+    ...serverReadings(engine, started, options.hasUserData ?? false),
+    ...stoppingOnce(async () => {
       isStopping = true
       endBound?.()
-    },
-    onStopped: () => {
+      await Promise.all(started.map(stopServer))
+      await engine.close()
       relays.close()
       process.off('exit', onProcessExit)
       if (!isKept) folders.removeNow()
-    },
-  })
+    }),
+  }
 }

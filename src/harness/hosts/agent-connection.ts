@@ -1,9 +1,11 @@
 import { spawn, type ChildProcess, type SpawnOptions } from 'node:child_process'
+import { signalProcess } from '../../base/io/signal-process.ts'
+import type { Problem } from '../../base/kernel/problems.ts'
+import { InvalidInput } from '../../base/kernel/problems.ts'
 import { revealing } from '../../base/kernel/secret.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { readLines, writeMessage } from '../../base/io/message-lines.ts'
 import { jsonRecordIn } from '../../base/kernel/shape.ts'
-import { throwProblems } from '../../base/kernel/problems.ts'
 import { atHost, ZktuneError, type ErrorCode } from '../../base/kernel/errors.ts'
 import { machineMs } from '../load/machine-clock.ts'
 import {
@@ -156,29 +158,10 @@ export class AgentConnection {
         },
       })
     })
-    if (hello.isTerminal) {
+    const misfit = misfitOf(hello, version)
+    if (misfit !== null) {
       await connection.close()
-      throw new ZktuneError('BadConfigValue', {
-        ...atHost(host),
-        what: 'the run command gives the agent a terminal, which changes messages',
-        mend: 'Remove -t from ssh, docker exec or kubectl exec.',
-      })
-    }
-    if (hello.version !== version) {
-      await connection.close()
-      throw new ZktuneError('NotSupported', {
-        ...atHost(host),
-        what: `it has zktune ${hello.version}, and this machine has ${version}`,
-        mend: 'Install the same version on all machines.',
-      })
-    }
-    if (hello.protocol !== AGENT_PROTOCOL) {
-      await connection.close()
-      throw new ZktuneError('NotSupported', {
-        ...atHost(host),
-        what: `its agent speaks protocol ${hello.protocol ?? 0}, and this machine speaks ${AGENT_PROTOCOL}`,
-        mend: `Install the same build of zktune ${version} on all machines.`,
-      })
+      throw new ZktuneError(misfit.code, { ...atHost(host), ...misfit })
     }
     connection.#lastMessageMs = performance.now()
     connection.#ping = setInterval(() => connection.#keepAlive(), PING_MS)
@@ -296,11 +279,22 @@ function commandText(run: AgentCommand['run']): string {
 
 /** The shell and the program that it runs. */
 function killGroup({ pid }: ChildProcess): void {
-  try {
-    if (pid !== undefined) process.kill(-pid, 'SIGKILL')
-  } catch {
-    // it has ended
+  if (pid !== undefined) signalProcess(-pid, 'SIGKILL')
+}
+
+/** @returns why zktune cannot work with this agent; null: it can */
+function misfitOf(hello: AgentHello, version: string): Omit<Problem, 'where'> | null {
+  if (hello.isTerminal) {
+    const what = 'the run command gives the agent a terminal, which changes messages'
+    return { code: 'BadConfigValue', what, mend: 'Remove -t from ssh, docker exec or kubectl exec.' }
   }
+  if (hello.version !== version) {
+    const what = `it has zktune ${hello.version}, and this machine has ${version}`
+    return { code: 'NotSupported', what, mend: 'Install the same version on all machines.' }
+  }
+  if (hello.protocol === AGENT_PROTOCOL) return null
+  const what = `its agent speaks protocol ${hello.protocol ?? 0}, and this machine speaks ${AGENT_PROTOCOL}`
+  return { code: 'NotSupported', what, mend: `Install the same build of zktune ${version} on all machines.` }
 }
 
 function helloIn(line: string): AgentHello | null {
@@ -326,13 +320,9 @@ function shown(printed: string): string {
   return printed.replaceAll(/[^\P{Cc}\n\t]/gu, '').trim()
 }
 
-function errorOf(failures: readonly SentFailure[]): Error {
-  const [first] = failures
-  if (first?.ended !== undefined) return new EndedEarly(first.ended.server, first.ended.exit, first)
-  try {
-    throwProblems(failures)
-  } catch (error) {
-    if (error instanceof Error) return error
-  }
-  return new TypeError('a failed request needs a reason')
+function errorOf([first, ...others]: readonly SentFailure[]): Error {
+  if (first === undefined) return new TypeError('a failed request needs a reason')
+  return first.ended
+    ? new EndedEarly(first.ended.server, first.ended.exit, first)
+    : new InvalidInput([first, ...others])
 }

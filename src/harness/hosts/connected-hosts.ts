@@ -1,5 +1,6 @@
+import { isInMemory } from '../../base/io/own-folders.ts'
 import { atHost } from '../../base/kernel/errors.ts'
-import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { throwProblems, type Problem, addProblems } from '../../base/kernel/problems.ts'
 import { withoutProvider, type MissingProvider } from '../../plan/gaps/withheld-settings.ts'
 import type { HostEntry, HostsFile } from '../../plan/profiles/hosts-file.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
@@ -15,12 +16,12 @@ import type { DiskResult, ProbedWrites } from '../measure/machine/disk-probe.ts'
 import type { StartGenerator } from '../measure/generators/generator-channel.ts'
 import type { HostUseWatch, RunHosts } from '../measure/run/run-hosts.ts'
 import { AgentConnection, type AgentCommand, type ConnectOptions } from './agent-connection.ts'
-import type { HostFacts, Reached } from './agent/agent-message.ts'
+import type { HostFacts, HostEndpoint } from './agent/agent-message.ts'
 import { FileCopies } from './file-copies.ts'
-import { HostsEnsemble, onHost, type ServerHost } from './hosts-ensemble.ts'
+import { HostsEnsemble, onHost, type ServerHost, startOnHosts } from './hosts-ensemble.ts'
 import { startRemoteGenerator } from './remote-generator.ts'
 import { TunnelNetwork } from './tunnel-network.ts'
-import { UseWatch } from './use-watch.ts'
+import { watchHostUse } from './use-watch.ts'
 
 export interface HostsOptions extends ConnectOptions {
   /** Starts an agent on this machine, for a load without hosts of its own. */
@@ -45,7 +46,6 @@ const THIS_MACHINE = 'this machine'
 const CLOCK_READINGS = 15
 /** The certificates of a run are valid from five minutes earlier. Server logs of different hosts would be hard to compare. */
 const CLOCK_DIFFERENCE_MAX_MS = 60_000
-const MEMORY_FILE_SYSTEMS = ['tmpfs', 'ramfs']
 const CHECK_PART = 'check'
 
 /** The machines of a run, each with an agent. Disposing it ends the agents and everything that they have started. */
@@ -112,7 +112,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   planned(plan: RunPlan): RunPlan {
     if (plan.hosts === undefined) return plan
     const systems = this.#serversOf(plan).map(({ facts }) => facts.environment.logFileSystem)
-    const weakest = systems.find((each) => each === null || MEMORY_FILE_SYSTEMS.includes(each)) ?? systems[0] ?? null
+    const weakest = systems.find((each) => each === null || isInMemory(each)) ?? systems[0] ?? null
     const missing = optionalProvider(plan) && this.#missingProvider
     const installed = missing ? withoutProvider(plan, missing) : plan
     return fittedState({ ...installed, hosts: { ...plan.hosts, logFileSystem: weakest } }, this.#serverRoom(plan))
@@ -156,7 +156,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
       hosts.set(host, { agent, address, dataDir, logDir, ports, apache, tree: trees.get(host) ?? null })
     }
     const perServer = this.#serversOf(plan).map((host) => hosts.get(host) as ServerHost)
-    return await HostsEnsemble.start(plan, perServer, { ...options, network: new TunnelNetwork(first.agent) })
+    return await startOnHosts(plan, perServer, { ...options, network: new TunnelNetwork(first.agent) })
   }
 
   async probeDisks(plan: RunPlan, writes: ProbedWrites, durationMs: number): Promise<void> {
@@ -213,7 +213,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
   }
 
   watchUse(): HostUseWatch {
-    return new UseWatch(this.#connected.map(({ agent }) => agent))
+    return watchHostUse(this.#connected.map(({ agent }) => agent))
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -306,7 +306,7 @@ export class ConnectedHosts implements RunHosts, AsyncDisposable {
         const to = others[index]
         if (to === undefined) continue
         if (result.kind === 'reached') from.roundTripsMs.set(to.host.name, result.roundTripMs)
-        else problems.push(unreachable(from, to.host, to.at, result))
+        else problems.push(unreachable(from, to.host, to.at, result.why))
       }
     }
     await Promise.all(hosts.map(({ agent }) => agent.call('release', CHECK_PART).catch(() => undefined)))
@@ -380,9 +380,7 @@ async function gatherFrom<T>(host: string, problems: Problem[], step: () => Prom
     return await step()
   } catch (error) {
     const own: Problem[] = []
-    gather(own, () => {
-      throw error
-    })
+    addProblems(own, error)
     problems.push(
       ...own.map((problem) => {
         const { code, where, what, mend } = problem
@@ -414,13 +412,7 @@ function clockProblem(name: string, aheadMs: number): Problem {
   }
 }
 
-function unreachable(
-  from: Host,
-  to: Host,
-  at: { readonly host: string; readonly port: number },
-  result: Reached,
-): Problem {
-  const why = result.kind === 'failed' ? result.why : ''
+function unreachable(from: Host, to: Host, at: HostEndpoint, why: string): Problem {
   const { first, last } = to.entry?.ports ?? FREE_PORTS
   return {
     code: 'CannotConnect',

@@ -24,10 +24,6 @@ export class HostServers {
     this.part = part
   }
 
-  get isLost(): boolean {
-    return this.#agent.error !== null
-  }
-
   /** @throws the error of the agent; ConnectionLost */
   call<Name extends keyof AgentCalls>(
     name: Name,
@@ -45,9 +41,14 @@ export class HostServers {
     try {
       return await this.call(name, ...args)
     } catch (error) {
-      if (this.isLost) return lost
+      if (this.#agent.error !== null) return lost
       throw error
     }
+  }
+
+  /** The same without a wait. It fails only if the host is lost, and its servers with it. */
+  tell<Name extends keyof AgentCalls>(name: Name, ...args: PartCall[Name]['args']): void {
+    this.call(name, ...args).catch(() => undefined)
   }
 
   async servers(): Promise<readonly RunningServer[]> {

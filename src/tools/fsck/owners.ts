@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, readFileSync, statSync, type Stats } from 'node:fs'
+import { existsSync, readdirSync, statSync, type Stats } from 'node:fs'
 import { basename, join } from 'node:path'
+import { fileTextSync } from '../../base/io/file-text.ts'
 import { commandLine } from '../../base/text/command-line.ts'
 import type { DataFolders } from './data-folders.ts'
 import type { FsckFinding } from './data-report.ts'
@@ -64,12 +65,6 @@ function judgeFolder(folder: string): Access[] {
 }
 
 function userName(uid: number): string {
-  try {
-    const line = readFileSync('/etc/passwd', 'utf8')
-      .split('\n')
-      .find((each) => each.split(':')[2] === String(uid))
-    return line?.split(':')[0] ?? `user ${uid}`
-  } catch {
-    return `user ${uid}`
-  }
+  const users = fileTextSync('/etc/passwd').split('\n')
+  return users.find((line) => line.split(':')[2] === String(uid))?.split(':')[0] ?? `user ${uid}`
 }

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
+import { signalProcess } from '../../base/io/signal-process.ts'
 import type { DataFolders } from './data-folders.ts'
 import { textIn } from './membership.ts'
 
@@ -21,7 +22,7 @@ export function serverUsing({ dataDir, folder, logFolder }: DataFolders): number
   }
   for (const name of PID_FILES) {
     const pid = pidIn(join(dataDir, name))
-    if (pid !== null && (hidden.has(pid) || (!existsSync('/proc/self') && isAlive(pid)))) return pid
+    if (pid !== null && (hidden.has(pid) || (!existsSync('/proc/self') && signalProcess(pid, 0)))) return pid
   }
   return null
 }
@@ -55,13 +56,5 @@ function pidIn(file: string): number | null {
     return Number.isSafeInteger(pid) && pid > 0 ? pid : null
   } catch {
     return null
-  }
-}
-
-function isAlive(pid: number): boolean {
-  try {
-    return process.kill(pid, 0)
-  } catch {
-    return false
   }
 }

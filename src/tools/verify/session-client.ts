@@ -1,10 +1,8 @@
+import { realClient } from '../../harness/ensemble/remote/real-client.ts'
 import { newRunPassword } from '../../harness/ensemble/run-users.ts'
 import { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
 import type { ClientOptions } from '../../protocol/client/client-options.ts'
 import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
-import { RealClock } from '../../base/io/real-clock.ts'
-import { RealEntropy } from '../../base/io/real-entropy.ts'
-import { RealNetwork } from '../../base/io/real-network.ts'
 import { OPEN_ACL, Permission, type Acl } from '../../protocol/wire/acl.ts'
 import { writeDeleteRequest } from '../../protocol/wire/delete.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'
@@ -48,20 +46,8 @@ export function openClient(
   sessionTimeoutMs = SESSION_TIMEOUT_MS,
   settings: Partial<Pick<ClientOptions, 'hostOrder' | 'onState' | 'onWatch' | 'pausesAsJava' | 'network'>> = {},
 ): ZooKeeperClient {
-  const client = new ZooKeeperClient({
-    network: new RealNetwork(),
-    ...settings,
-    clock: new RealClock(),
-    entropy: new RealEntropy(),
-    connectString: hosts,
-    sessionTimeoutMs,
-    connectTimeoutMs: CONNECT_TIMEOUT_MS,
-    ...(tls === null ? {} : { tls: tls.client }),
-    sasl,
-  })
-  // An error ends the session, which its user notices.
-  if (digest !== null) client.addAuth('digest', digest).catch(() => undefined)
-  return client
+  const options = { ...settings, connectString: hosts, sessionTimeoutMs, connectTimeoutMs: CONNECT_TIMEOUT_MS }
+  return realClient({ tls: tls?.client ?? null, digest, sasl }, options)
 }
 
 /** Only the creator of a znode may use it, if the clients log in. */

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
-import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { fileText } from '../../../base/io/file-text.ts'
 import type { PlannedJvm } from '../../../plan/model/planned-jvm.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { LocalEngine, ServerToStart } from '../local-engine.ts'
@@ -15,7 +15,7 @@ import type { ClassArchive } from './class-archive.ts'
 import { findJava } from './find-java.ts'
 import { findZooKeeper, installationText } from './find-zookeeper.ts'
 import { GC_LOG, isJvmProperty, jvmArguments, restartScript, type JvmOptions } from './jvm-command.ts'
-import { JvmWatchdog } from './jvm-watchdog.ts'
+import { JvmWatchdog, startWatchdog } from './jvm-watchdog.ts'
 import type { HostedServer } from './hosted-server.ts'
 import type { JvmPool } from './jvm-pool.ts'
 import { JvmProcess } from './jvm-process.ts'
@@ -106,7 +106,7 @@ class ApacheEngine implements LocalEngine {
   }
 
   async prepare(): Promise<void> {
-    if (this.#pool === null) this.#watchdog ??= await JvmWatchdog.start()
+    if (this.#pool === null) this.#watchdog ??= await startWatchdog()
     await this.#pool?.prepare()
     this.#problem ??= this.#pool?.takeProblem() ?? null
   }
@@ -146,13 +146,13 @@ class ApacheEngine implements LocalEngine {
    * Some installations lack the libraries of the AdminServer. The server then logs this line and continues without it.
    */
   async hasAdminServer({ output }: ServerPaths): Promise<boolean> {
-    return !(await textOf(output)).includes('not starting JettyAdminServer')
+    return !(await fileText(output)).includes('not starting JettyAdminServer')
   }
 
   async eventsOf({ id, output, config }: ServerPaths): Promise<readonly LoggedEvent[]> {
     const [log, gc] = await Promise.all([
-      textOf(output),
-      this.#hosted.get(id)?.gcLog() ?? textOf(join(dirname(config), GC_LOG)),
+      fileText(output),
+      this.#hosted.get(id)?.gcLog() ?? fileText(join(dirname(config), GC_LOG)),
     ])
     return [...eventsInApacheLog(log), ...pausesInGcLog(gc)]
   }
@@ -166,8 +166,4 @@ class ApacheEngine implements LocalEngine {
 /** @param answer to `srvr`: `Zookeeper version: 3.8.0-5a02a05eddb59aee6ac762f7ea82e92a68eb9c0f, built on …` */
 export function versionInAnswer(answer: string): string | null {
   return /^Zookeeper version: (\d+\.\d+\.\d+(?:-(?:alpha|beta|rc|SNAPSHOT)[\w.]*)?)/m.exec(answer)?.[1] ?? null
-}
-
-function textOf(path: string): Promise<string> {
-  return readFile(path, 'utf8').catch(() => '') // not written yet
 }

@@ -3,6 +3,7 @@ import { accessSync, constants } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { gather } from '../../../base/kernel/problems.ts'
+import type { Environment } from './release-cache.ts'
 
 const ASK_TIMEOUT_MS = 20_000
 const INSTALLS: Partial<Record<NodeJS.Platform, string>> = {
@@ -94,8 +95,7 @@ function pathOfJava(environment: Readonly<Record<string, string | undefined>>): 
       mend: 'Set JAVA_HOME to the folder of a Java runtime, or unset it to use java from PATH.',
     })
   }
-  const folders = (environment['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '')
-  const path = folders.map((folder) => join(folder, 'java')).find(isProgram)
+  const path = programInPath('java', environment)
   if (path !== undefined) return path
   throw new ZktuneError('NotSupported', {
     where: '--engine apache',
@@ -113,6 +113,11 @@ function brokenJava(path: string, reason: string, cause?: unknown): ZktuneError 
     mend: 'Set JAVA_HOME to another Java runtime, or use --engine builtin, which does not need Java.',
     ...(cause === undefined ? {} : { cause }),
   })
+}
+
+export function programInPath(name: string, environment: Environment): string | undefined {
+  const folders = (environment['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '')
+  return folders.map((folder) => join(folder, name)).find(isProgram)
 }
 
 function isProgram(path: string): boolean {

@@ -13,7 +13,7 @@ import { RunFolders } from '../run-folders.ts'
 import { HOST_CLASS, HostJvm } from './host-jvm.ts'
 import { HostedServer } from './hosted-server.ts'
 import { type JvmOptions, jvmOptionWords } from './jvm-command.ts'
-import { JvmWatchdog } from './jvm-watchdog.ts'
+import { JvmWatchdog, startWatchdog } from './jvm-watchdog.ts'
 import { writeLogConfig } from './log-config.ts'
 import { splitSettings } from './restart-settings.ts'
 import { diskProperty, slowDiskAgent } from './slow-disk-agent.ts'
@@ -125,9 +125,8 @@ export class JvmPool implements AsyncDisposable {
   }
 
   async #prepare(): Promise<Surroundings> {
-    const none = { dataParent: null, logParent: null, splitsLog: false, folder: null }
-    const watchdog = await JvmWatchdog.start()
-    this.#surroundings = { watchdog, folders: await RunFolders.make({ replicas: 0, ...none }) }
+    const watchdog = await startWatchdog()
+    this.#surroundings = { watchdog, folders: await RunFolders.make({ replicas: 0 }) }
     process.on('exit', this.#onProcessExit)
     return this.#surroundings
   }

@@ -1,6 +1,6 @@
 import { spawn, type ChildProcess, type SpawnOptions, spawnSync } from 'node:child_process'
-import { accessSync, closeSync, constants, openSync } from 'node:fs'
-import { delimiter, dirname, join } from 'node:path'
+import { closeSync, openSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ServerRole } from '../../../engine/process/server-message.ts'
 import type { ProbeKind } from '../../../engine/process/server-probe.ts'
@@ -9,6 +9,7 @@ import type { ServerPaths } from '../run-folders.ts'
 import type { ServerToStart } from '../local-engine.ts'
 import { ServerChild } from '../server-child.ts'
 import { endedEarly, notStarted, type ServerProcess, type CpuTime, portConflict } from '../local-process.ts'
+import { programInPath } from './find-java.ts'
 import { probeJvm } from './jvm-probe.ts'
 import { isSilentLeader } from './silent-leader.ts'
 import { pollPauseMs } from '../poll-pause.ts'
@@ -70,7 +71,7 @@ export class JvmProcess extends ServerChild implements ServerProcess {
 
 /**
  * The JVM has its own process group, because Ctrl-C signals all processes of the terminal's group, and only this process should react to
- * it. On Linux the kernel kills the JVM when the thread that started it ends. JvmWatchdog covers the other cases.
+ * it. On Linux the kernel kills the JVM when the thread that started it ends. `startWatchdog` covers the other cases.
  *
  * @throws ZktuneError ServerFailed
  */
@@ -114,8 +115,8 @@ const hasDeathSignal = new Map<string, boolean>()
 
 /** BusyBox and util-linux before 2.33 have a `setpriv` without `--pdeathsig`. */
 function workingSetpriv(): string | null {
-  const path = programInPath('setpriv')
-  if (path === null) return null
+  const path = programInPath('setpriv', process.env)
+  if (path === undefined) return null
   const works =
     hasDeathSignal.get(path) ??
     spawnSync(path, ['--pdeathsig', 'KILL', '/bin/sh', '-c', ':'], { stdio: 'ignore', timeout: TRY_MS }).status === 0
@@ -127,17 +128,4 @@ function workingSetpriv(): string | null {
 function environmentFor(words: readonly string[]): NodeJS.ProcessEnv {
   const needsUnicode = process.platform === 'linux' && words.some((word) => /\P{ASCII}/u.test(word))
   return needsUnicode ? { ...process.env, LC_ALL: 'C.UTF-8' } : process.env
-}
-
-function programInPath(name: string): string | null {
-  const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '')
-  for (const path of folders.map((folder) => join(folder, name))) {
-    try {
-      accessSync(path, constants.X_OK)
-      return path
-    } catch {
-      // not in this folder
-    }
-  }
-  return null
 }

@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from 'node:child_process'
+import { spawn } from 'node:child_process'
 import { nodeArguments } from '../local-process.ts'
 
 /** Data of one JVM for the watchdog process. */
@@ -17,47 +17,36 @@ const START_DEADLINE_MS = 10_000
  * A separate process that kills the JVMs of an ensemble and removes their folders if this process ends without doing
  * so. A JVM cannot monitor its parent by itself.
  */
-export class JvmWatchdog {
-  readonly #child: ChildProcess
+export interface JvmWatchdog {
+  watch(jvm: WatchedJvm): void
+  close(): Promise<void>
+}
 
-  private constructor(child: ChildProcess) {
-    this.#child = child
-  }
-
-  /** Resolves when the watchdog is ready. A failed start is ignored: on Linux, the kernel also ends the JVMs. */
-  static async start(): Promise<JvmWatchdog> {
-    // The watchdog needs its own process group. Otherwise a signal to the whole group would end it together with this
-    // process.
-    const child = spawn(process.execPath, nodeArguments(MAIN), {
-      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-      detached: true,
-    })
-    child.on('error', () => undefined)
-    await new Promise<void>((resolve) => {
-      const deadline = setTimeout(resolve, START_DEADLINE_MS)
-      const done = (): void => {
-        clearTimeout(deadline)
-        resolve()
-      }
-      child.once('message', done)
-      child.once('exit', done)
-      child.once('error', done)
-    })
-    // The watchdog must not keep this process running.
-    child.unref()
-    child.channel?.unref()
-    return new JvmWatchdog(child)
-  }
-
-  watch(jvm: WatchedJvm): void {
-    if (this.#child.connected) this.#child.send(jvm, () => undefined)
-  }
-
-  async close(): Promise<void> {
-    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return
-    const exited = new Promise((resolve) => this.#child.once('exit', resolve))
-    this.#child.ref()
-    this.#child.kill('SIGKILL')
-    await exited
+/** Resolves when the watchdog is ready. A failed start is ignored: on Linux, the kernel also ends the JVMs. */
+export async function startWatchdog(): Promise<JvmWatchdog> {
+  // The watchdog needs its own process group. Otherwise a signal to the whole group would end it together with this
+  // process.
+  const child = spawn(process.execPath, nodeArguments(MAIN), {
+    stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    detached: true,
+  })
+  await new Promise((resolve) => {
+    const deadline = setTimeout(resolve, START_DEADLINE_MS)
+    for (const event of ['message', 'exit', 'error']) child.on(event, () => resolve(clearTimeout(deadline)))
+  })
+  // The watchdog must not keep this process running.
+  child.unref()
+  child.channel?.unref()
+  return {
+    watch(jvm) {
+      if (child.connected) child.send(jvm, () => undefined)
+    },
+    async close() {
+      if (child.exitCode !== null || child.signalCode !== null) return
+      const exited = new Promise((resolve) => child.once('exit', resolve))
+      child.ref()
+      child.kill('SIGKILL')
+      await exited
+    },
   }
 }

@@ -1,14 +1,10 @@
 /** With `leaderServes=no`, a leader of Apache ZooKeeper answers `srvr` like a server without a quorum. Only its log tells them apart. */
-import { readFile } from 'node:fs/promises'
+import { fileText } from '../../../base/io/file-text.ts'
 import type { ServerPaths } from '../run-folders.ts'
 
 /** @param paths of a running server that serves no clients */
 export async function isSilentLeader({ config, output }: ServerPaths): Promise<boolean> {
-  if (!/^leaderServes=no$/m.test(await textOf(config))) return false
-  const log = await textOf(output)
+  if (!/^leaderServes=no$/m.test(await fileText(config))) return false
+  const log = await fileText(output)
   return log.lastIndexOf('Have quorum of supporters') > log.lastIndexOf(' LOOKING\n')
-}
-
-function textOf(path: string): Promise<string> {
-  return readFile(path, 'latin1').catch(() => '') // not written yet
 }

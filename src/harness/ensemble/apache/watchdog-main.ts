@@ -1,7 +1,8 @@
 /** The process of `jvm-watchdog.ts`: waits until its parent has ended, then ends the JVMs that are still running. */
 import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { fileTextSync } from '../../../base/io/file-text.ts'
+import { signalProcess } from '../../../base/io/signal-process.ts'
 import { removeOrphanedNow } from '../../../engine/process/orphaned-folders.ts'
 import type { WatchedJvm } from './jvm-watchdog.ts'
 
@@ -17,7 +18,7 @@ process.send?.('watching')
 if (!process.connected) void endAll()
 
 async function endAll(): Promise<void> {
-  for (const jvm of watched) if (isRunning(jvm)) kill(jvm.pid)
+  for (const jvm of watched) if (isRunning(jvm)) signalProcess(jvm.pid, 'SIGKILL')
   const untilMs = performance.now() + GONE_DEADLINE_MS
   while (watched.some(isRunning) && performance.now() < untilMs) {
     await sleep(POLL_MS)
@@ -32,20 +33,6 @@ function isRunning({ pid, mark }: WatchedJvm): boolean {
 
 /** @returns the complete command line of a process; empty when it does not exist */
 function commandOf(pid: number): string {
-  if (process.platform === 'linux') {
-    try {
-      return readFileSync(`/proc/${pid}/cmdline`, 'latin1')
-    } catch {
-      return ''
-    }
-  }
+  if (process.platform === 'linux') return fileTextSync(`/proc/${pid}/cmdline`, 'latin1')
   return spawnSync('ps', ['-o', 'command=', '-p', String(pid)], { encoding: 'latin1' }).stdout
-}
-
-function kill(pid: number): void {
-  try {
-    process.kill(pid, 'SIGKILL')
-  } catch {
-    // the process has ended in the meantime
-  }
 }

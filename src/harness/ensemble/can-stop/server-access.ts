@@ -1,15 +1,12 @@
 /** Asks the servers of a connect string. */
 import { lookup } from 'node:dns/promises'
-import { RealClock } from '../../../base/io/real-clock.ts'
-import { RealEntropy } from '../../../base/io/real-entropy.ts'
-import { RealNetwork } from '../../../base/io/real-network.ts'
 import { untilAborted } from '../../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { endpointText, parseConnectString, type Endpoint } from '../../../protocol/client/connect-string.ts'
-import { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { answerOf } from '../answers/server-answer.ts'
 import { askServer } from '../four-letter-word.ts'
+import { realClient } from '../remote/real-client.ts'
 import type { ReadAccess } from '../remote/remote-access.ts'
 import { DIRECT, type Route } from '../remote/route.ts'
 import { adminText } from '../remote/server-report.ts'
@@ -94,15 +91,7 @@ async function resolveHost(host: string): Promise<readonly string[]> {
 
 /** By default a server allows only `srvr`, which has neither its id nor its list. */
 export async function sessionView(address: string, { tls, digest, sasl }: ReadAccess): Promise<SessionView | null> {
-  const client = new ZooKeeperClient({
-    network: new RealNetwork(),
-    clock: new RealClock(),
-    entropy: new RealEntropy(),
-    connectString: address,
-    sessionTimeoutMs: TIMEOUT_MS,
-    ...(tls === null ? {} : { tls }),
-    sasl,
-  })
+  const client = realClient({ tls, digest: null, sasl }, { connectString: address, sessionTimeoutMs: TIMEOUT_MS })
   try {
     await client.connected({ timeoutMs: TIMEOUT_MS })
     if (digest !== null) await client.addAuth('digest', digest)

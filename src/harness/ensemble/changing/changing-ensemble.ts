@@ -1,15 +1,15 @@
-import { readFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
+import { fileText } from '../../../base/io/file-text.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { hasUserData } from '../../../plan/model/plan-traits.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { withoutPaths } from '../../state/hidden-paths.ts'
 import { allServing, interrupted, type WaitOptions } from '../all-serving.ts'
 import type { Software } from '../ensemble.ts'
-import { askServer } from '../four-letter-word.ts'
 import type { LocalEngine } from '../local-engine.ts'
 import type { Exit } from '../local-process.ts'
 import type { LocalServer } from '../local-server.ts'
+import { askAll } from '../local-server.ts'
 import { readyTimeoutOf, withTreeCause } from '../planned-start.ts'
 import { copyTree, preparedTree, type PreparedTree } from '../prepared-tree.ts'
 import { RunFolders, writeServerFiles } from '../run-folders.ts'
@@ -83,9 +83,8 @@ export class ChangingEnsemble<Setup extends ServerSetup> implements AsyncDisposa
     const { plan, first, later, keep, signal } = options
     const tree = await preparedTree(plan, signal, copyKindFor([...first, ...later]))
     const ids = [...new Set([...first, ...later].map(({ id }) => id))]
-    const places = { dataParent: plan.dataParent, logParent: null, splitsLog: false, folder: null }
     for (let attempt = 1; ; attempt++) {
-      const folders = await RunFolders.make({ replicas: ids.length, ids, ...places, isKept: keep })
+      const folders = await RunFolders.make({ replicas: ids.length, ids, dataParent: plan.dataParent, isKept: keep })
       const ensemble = new ChangingEnsemble(options, folders, tree)
       try {
         await ensemble.#boot()
@@ -165,7 +164,7 @@ export class ChangingEnsemble<Setup extends ServerSetup> implements AsyncDisposa
       relayPorts: ports.relayPortsOf(id),
       disk: plan.hardware?.disk ?? null,
     }
-    const logOffset = (await textOf(paths.output)).length
+    const logOffset = (await fileText(paths.output)).length
     if (signal.aborted) throw interrupted()
     // Any server can be the only one that runs when this process is killed.
     const own = [...this.#folders.servers.flatMap(({ ownFolders }) => ownFolders), keys.folder, users.folder]
@@ -186,19 +185,23 @@ export class ChangingEnsemble<Setup extends ServerSetup> implements AsyncDisposa
     await Promise.all(running.map((id) => this.serverOf(id).process.stop(STOP_DEADLINE_MS)))
   }
 
+  /** As `stop`, but with SIGKILL. */
+  async crash(ids: readonly number[]): Promise<void> {
+    const stopped = this.stop(ids)
+    for (const id of ids) this.serverOf(id).process.killNow()
+    await stopped
+  }
+
   /** Sends a four-letter word to the servers of `ids`. An answer is empty if there was none in time. */
-  async ask(word: string, timeoutMs: number): Promise<ReadonlyMap<number, string>> {
-    const answers = this.ids.map(async (id) => {
-      const { host, clientPort, tls } = this.serverOf(id)
-      return [id, await askServer({ host, port: clientPort }, word, timeoutMs, tls).catch(() => '')] as const
-    })
-    return new Map(await Promise.all(answers))
+  ask(word: string, timeoutMs: number): Promise<ReadonlyMap<number, string>> {
+    const servers = this.ids.map((id) => this.serverOf(id))
+    return askAll(servers, word, timeoutMs)
   }
 
   /** The output of a server since its latest start. */
   async logOf(id: number): Promise<string> {
     const { paths, logOffset } = this.serverOf(id)
-    const text = (await textOf(paths.output)).slice(logOffset)
+    const text = (await fileText(paths.output)).slice(logOffset)
     return hasUserData(this.#options.plan) ? withoutPaths(text) : text
   }
 
@@ -241,8 +244,4 @@ export class ChangingEnsemble<Setup extends ServerSetup> implements AsyncDisposa
 
 function dataFolderOf({ apache }: RunPlan): string {
   return apache === null ? 'zktune-1' : 'version-2'
-}
-
-function textOf(path: string): Promise<string> {
-  return readFile(path, 'utf8').catch(() => '') // not written yet
 }

@@ -4,20 +4,19 @@ import { durationText } from '../../../base/kernel/duration-text.ts'
 import { endpointText, parseConnectString, type ConnectString } from '../../../protocol/client/connect-string.ts'
 import { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
-import { RealClock } from '../../../base/io/real-clock.ts'
-import { RealEntropy } from '../../../base/io/real-entropy.ts'
-import { RealNetwork } from '../../../base/io/real-network.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { PlannedRemote } from '../../../plan/model/engine.ts'
 import { WireError } from '../../../protocol/wire/wire-error.ts'
-import type { SaslLogin } from '../../../protocol/sasl/digest-client.ts'
 import { isKeeper } from '../answers/answer-values.ts'
-import type { Ensemble, RunningServer, ServerCounters, ServerUse, Software } from '../ensemble.ts'
-import type { ServerEvent } from '../server-event.ts'
+import type { RunOptions } from '../ensemble-options.ts'
+import type { Ensemble, Software } from '../ensemble.ts'
+import { stoppingOnce } from '../ensemble.ts'
 import { kerberosError } from './kerberos-error.ts'
+import { realClient } from './real-client.ts'
 import { readAccess, type ReadAccess } from './remote-access.ts'
 import { removeTree } from './remove-tree.ts'
-import { reportOf, type ServerReport } from './server-report.ts'
+import type { ServerReport } from './server-report.ts'
+import { reportsOf } from './server-report.ts'
 
 const ASK_TIMEOUT_MS = 3_000
 const CONNECT_TIMEOUT_MS = 15_000
@@ -26,179 +25,115 @@ const SESSION_TIMEOUT_MS = 30_000
 /** Time limit for removing the run's data, long enough for an ensemble to recover from a failure. */
 const REMOVE_DEADLINE_MS = 60_000
 
-interface RemoteOptions {
-  /** Root znode of the run; null: a new one with a random name. */
-  readonly chroot: string | null
+interface RemoteOptions extends Pick<RunOptions, 'signal' | 'onLeftBehind'> {
   /** Authenticate the clients of the run as a temporary user if no user is configured. */
   readonly provesUser: boolean
-  readonly signal?: AbortSignal
-  /** Called when the run's data could not be removed, instead of throwing the error. */
-  readonly onLeftBehind?: (error: ZktuneError) => void
 }
 
-/** A remote ensemble. The run creates one root znode, writes only below it, and removes it at the end. */
-export class RemoteEnsemble implements Ensemble {
-  readonly kind = 'remote'
-  readonly hosts: string
-  readonly chroot: string
-  readonly tls: Ensemble['tls']
-  readonly digest: string | null
-  readonly sasl: SaslLogin | null
-  readonly software: readonly Software[]
-  /** Time to connect and to create the root znode, in milliseconds. */
-  readonly bootMs: number
-  readonly folder = null
-  readonly control = null
-  readonly #target: ConnectString
-  readonly #access: ReadAccess
-  readonly #adminPort: number | null
-  /** Random data of the root znode. It proves that this run has created the znode. */
-  readonly #token: string
-  readonly #onLeftBehind: RemoteOptions['onLeftBehind']
-  #stopped: Promise<void> | null = null
-
-  private constructor(
-    target: ConnectString,
-    access: ReadAccess,
-    remote: PlannedRemote,
-    made: {
-      readonly chroot: string
-      readonly token: string
-      readonly onLeftBehind: RemoteOptions['onLeftBehind']
-      readonly bootMs: number
-      readonly reports: readonly ServerReport[]
-    },
-  ) {
-    this.#target = target
-    this.#access = access
-    this.#adminPort = remote.access.adminPort
-    this.hosts = hostsText(target)
-    this.chroot = made.chroot
-    this.#token = made.token
-    this.#onLeftBehind = made.onLeftBehind
-    this.tls = access.tls === null ? null : { client: access.tls, files: null }
-    this.digest = access.digest
-    this.sasl = access.sasl
-    this.bootMs = made.bootMs
-    const versions = new Set(made.reports.flatMap(({ version }) => (version === null ? [] : [version])))
-    const keeper = made.reports
-      .flatMap(({ basicCounters, counters }) => [basicCounters, counters ?? []])
-      .map((each) => new Map(each))
-      .find((counters) => isKeeper({ counters }))
-    this.software =
-      keeper === undefined
-        ? [...versions].map((version) => ({ name: 'ZooKeeper', version }))
-        : [{ name: 'ClickHouse Keeper', version: keeper.get('version')?.split('-')[0] ?? '' }]
+/**
+ * Connects to a remote ensemble. The run creates one root znode, writes only below it, and removes it at the end.
+ *
+ * @throws ZktuneError CannotConnect, ForeignData when the root znode already exists, BadConfigValue, or NotSupported
+ * without permission to create it
+ */
+export async function connectEnsemble(remote: PlannedRemote, options: RemoteOptions): Promise<Ensemble> {
+  const target = parseConnectString(remote.connect)
+  const read = readAccess(remote.access)
+  const throwAway = options.provesUser ? `zktune:${randomBytes(16).toString('hex')}` : null
+  const access = { ...read, digest: read.digest ?? throwAway }
+  const chroot = `${target.chroot}${remote.chroot ?? `/zktune-${randomBytes(6).toString('hex')}`}`
+  const startedMs = performance.now()
+  await using client = clientOf(target, access)
+  // The random data of the root znode proves that this run has created it.
+  const token = `zktune ${randomBytes(16).toString('hex')}`
+  try {
+    await connected(client, target, options.signal)
+    await makeRoot(client, chroot, token)
+  } catch (error) {
+    throw (await kerberosError(error, target, access)) ?? error
   }
+  const bootMs = performance.now() - startedMs
+  const { adminPort } = remote.access
+  const reports = (): Promise<readonly ServerReport[]> =>
+    reportsOf(remote.connect, { tls: access.tls, timeoutMs: ASK_TIMEOUT_MS, adminPort })
+  return {
+    kind: 'remote',
+    hosts: hostsText(target),
+    chroot,
+    tls: access.tls && { client: access.tls, files: null },
+    digest: access.digest,
+    sasl: access.sasl,
+    software: softwareIn(await reports()),
+    bootMs,
+    folder: null,
+    control: null,
+    // The logs and the processes of remote servers are not accessible.
+    events: () => Promise.resolve([]),
+    logs: () => Promise.resolve(new Map()),
+    usage: () => Promise.resolve(new Map()),
+    counters: async () => new Map((await reports()).map(({ id, counters }, index) => [id ?? index + 1, counters])),
+    servers: async () =>
+      (await reports()).map(({ id, role, host, port, hasAdminServer }, index) => ({
+        id: id ?? index + 1,
+        pid: null,
+        role,
+        host,
+        clientPort: port,
+        adminPort: hasAdminServer ? adminPort : null,
+        gatewayPort: null,
+        dataDir: null,
+        config: null,
+        restartCommand: null,
+      })),
+    ...stoppingOnce(async () => {
+      const error = await removeRoot(target, access, chroot, token)
+      if (error === null) return
+      if (options.onLeftBehind === undefined) throw error
+      options.onLeftBehind(error)
+    }),
+  }
+}
 
-  /**
-   * Connects and creates the root znode of the run.
-   * @throws ZktuneError CannotConnect, ForeignData when the root znode already exists, BadConfigValue, or NotSupported
-   * without permission to create it
-   */
-  static async connect(remote: PlannedRemote, options: RemoteOptions): Promise<RemoteEnsemble> {
-    const target = parseConnectString(remote.connect)
-    const read = readAccess(remote.access)
-    const throwAway = options.provesUser ? `zktune:${randomBytes(16).toString('hex')}` : null
-    const access = { ...read, digest: read.digest ?? throwAway }
-    const chroot = `${target.chroot}${options.chroot ?? `/zktune-${randomBytes(6).toString('hex')}`}`
-    const startedMs = performance.now()
-    await using client = clientOf(target, access)
-    const token = `zktune ${randomBytes(16).toString('hex')}`
+function softwareIn(reports: readonly ServerReport[]): readonly Software[] {
+  const versions = new Set(reports.flatMap(({ version }) => version ?? []))
+  const keeper = reports
+    .flatMap(({ basicCounters, counters }) => [basicCounters, counters ?? []])
+    .map((each) => new Map(each))
+    .find((counters) => isKeeper({ counters }))
+  return keeper === undefined
+    ? [...versions].map((version) => ({ name: 'ZooKeeper', version }))
+    : [{ name: 'ClickHouse Keeper', version: keeper.get('version')?.split('-')[0] ?? '' }]
+}
+
+/** Reconnects if necessary. @returns null, or an error with the remaining znode and the command that removes it */
+async function removeRoot(
+  target: ConnectString,
+  access: ReadAccess,
+  chroot: string,
+  token: string,
+): Promise<ZktuneError | null> {
+  const untilMs = performance.now() + REMOVE_DEADLINE_MS
+  let cause: unknown = null
+  while (performance.now() < untilMs) {
+    const client = clientOf(target, access)
     try {
-      await connected(client, target, options.signal)
-      await makeRoot(client, chroot, token)
+      await client.connected({ timeoutMs: Math.max(1, untilMs - performance.now()) })
+      if (await wasCreatedByRun(client, chroot, token)) await removeTree(client, chroot, untilMs)
+      return null
     } catch (error) {
-      throw (await kerberosError(error, target, access)) ?? error
+      cause = error
+      if (error instanceof ZooKeeperError && error.code === WireError.noAuth) break
+    } finally {
+      await client.close({ deadlineMs: 1_000 })
     }
-    const bootMs = performance.now() - startedMs
-    const ask = { tls: access.tls, timeoutMs: ASK_TIMEOUT_MS, adminPort: remote.access.adminPort }
-    const reports = await Promise.all(target.hosts.map((endpoint) => reportOf(endpoint, ask)))
-    return new RemoteEnsemble(target, access, remote, {
-      chroot,
-      token,
-      onLeftBehind: options.onLeftBehind,
-      bootMs,
-      reports,
-    })
   }
-
-  /** The logs of a remote server are not accessible. */
-  events(): Promise<readonly ServerEvent[]> {
-    return Promise.resolve([])
-  }
-
-  async servers(): Promise<readonly RunningServer[]> {
-    return (await this.#reports()).map(({ id, role, host, port, hasAdminServer }, index) => ({
-      id: id ?? index + 1,
-      pid: null,
-      role,
-      host,
-      clientPort: port,
-      adminPort: hasAdminServer ? this.#adminPort : null,
-      gatewayPort: null,
-      dataDir: null,
-      config: null,
-      restartCommand: null,
-    }))
-  }
-
-  logs(): Promise<ReadonlyMap<number, string>> {
-    return Promise.resolve(new Map())
-  }
-
-  usage(): Promise<ReadonlyMap<number, ServerUse>> {
-    return Promise.resolve(new Map())
-  }
-
-  async counters(): Promise<ServerCounters> {
-    const reports = await this.#reports()
-    return new Map(reports.map(({ id, counters }, index) => [id ?? index + 1, counters]))
-  }
-
-  /**
-   * Removes the root znode of the run, and reconnects if necessary.
-   * @throws ZktuneError ConnectionLost, naming the remaining znode and the command that removes it
-   */
-  stop(): Promise<void> {
-    this.#stopped ??= this.#removeRoot()
-    return this.#stopped
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.stop()
-  }
-
-  async #removeRoot(): Promise<void> {
-    const untilMs = performance.now() + REMOVE_DEADLINE_MS
-    let cause: unknown = null
-    while (performance.now() < untilMs) {
-      const client = clientOf(this.#target, this.#access)
-      try {
-        await client.connected({ timeoutMs: Math.max(1, untilMs - performance.now()) })
-        if (await wasCreatedByRun(client, this.chroot, this.#token)) await removeTree(client, this.chroot, untilMs)
-        return
-      } catch (error) {
-        cause = error
-        if (error instanceof ZooKeeperError && error.code === WireError.noAuth) break
-      } finally {
-        await client.close({ deadlineMs: 1_000 })
-      }
-    }
-    const error = new ZktuneError('ConnectionLost', {
-      where: this.hosts,
-      what: `cannot remove the test data below ${this.chroot}`,
-      mend: `Remove it manually: zkCli.sh -server ${this.hosts.split(',')[0]} deleteall ${shellWord(this.chroot)}`,
-      cause,
-    })
-    if (this.#onLeftBehind === undefined) throw error
-    this.#onLeftBehind(error)
-  }
-
-  #reports(): Promise<readonly ServerReport[]> {
-    const ask = { tls: this.#access.tls, timeoutMs: ASK_TIMEOUT_MS, adminPort: this.#adminPort }
-    return Promise.all(this.#target.hosts.map((endpoint) => reportOf(endpoint, ask)))
-  }
+  const hosts = hostsText(target)
+  return new ZktuneError('ConnectionLost', {
+    where: hosts,
+    what: `cannot remove the test data below ${chroot}`,
+    mend: `Remove it manually: zkCli.sh -server ${hosts.split(',')[0]} deleteall ${shellWord(chroot)}`,
+    cause,
+  })
 }
 
 /**
@@ -238,19 +173,8 @@ function hostsText({ hosts }: ConnectString): string {
   return hosts.map(endpointText).join(',')
 }
 
-function clientOf(target: ConnectString, { tls, digest, sasl }: ReadAccess): ZooKeeperClient {
-  const client = new ZooKeeperClient({
-    network: new RealNetwork(),
-    clock: new RealClock(),
-    entropy: new RealEntropy(),
-    connectString: hostsText(target),
-    sessionTimeoutMs: SESSION_TIMEOUT_MS,
-    ...(tls === null ? {} : { tls }),
-    sasl,
-  })
-  // If the server rejects the credentials, the session ends, and `connected` reports it.
-  if (digest !== null) client.addAuth('digest', digest).catch(() => undefined)
-  return client
+function clientOf(target: ConnectString, access: ReadAccess): ZooKeeperClient {
+  return realClient(access, { connectString: hostsText(target), sessionTimeoutMs: SESSION_TIMEOUT_MS })
 }
 
 async function connected(client: ZooKeeperClient, target: ConnectString, signal?: AbortSignal): Promise<void> {

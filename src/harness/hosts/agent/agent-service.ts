@@ -7,302 +7,59 @@ import {
 } from '../../../base/io/machine-room.ts'
 import { scratchFolders } from '../../../base/io/own-folders.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
-import type { ConnectTo } from '../../../base/kernel/ports.ts'
-import { InvalidInput, throwProblems, type Problem } from '../../../base/kernel/problems.ts'
-import type { MissingProvider } from '../../../plan/gaps/withheld-settings.ts'
-import type { PortRange } from '../../../plan/profiles/hosts-file.ts'
-import type { RunPlan } from '../../../plan/model/plan.ts'
+import { throwProblems, type Problem, addProblems, gather } from '../../../base/kernel/problems.ts'
 import { missingProvider } from '../../ensemble/apache/installed-provider.ts'
 import { JvmPool } from '../../ensemble/apache/jvm-pool.ts'
-import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
-import type { ProbeKind, RunningServer, ServerFootprint, ServerReturn, ServerUse } from '../../ensemble/ensemble.ts'
-import { findLeftovers, removeLeftover, type Found } from '../../ensemble/leftovers.ts'
+import type { ServerControl } from '../../ensemble/ensemble.ts'
+import { findLeftovers, removeLeftover } from '../../ensemble/leftovers.ts'
+import type { LocalEnsemble } from '../../ensemble/local-ensemble.ts'
 import { requireEngine } from '../../ensemble/open-ensemble.ts'
-import type { ServerPorts } from '../../ensemble/server-config.ts'
-import type { ServerEvent } from '../../ensemble/server-event.ts'
 import { checkMachineFor } from '../../fault/check-machine.ts'
 import { parseFault } from '../../fault/fault-plan.ts'
-import type { ToGenerator } from '../../load/generator-message.ts'
 import { machineMs, machineOffsetMs } from '../../load/machine-clock.ts'
-import { probeDisks, type DiskResult, type ProbedWrites } from '../../measure/machine/disk-probe.ts'
+import { probeDisks } from '../../measure/machine/disk-probe.ts'
 import { environmentOf, foldersOf } from '../../measure/result/environment.ts'
 import { startLocalGenerator, type GeneratorChannel } from '../../measure/generators/generator-channel.ts'
 import { checkMachine, machineRoom } from '../../measure/machine/machine-check.ts'
-import type {
-  AgentCalls,
-  AgentEvent,
-  ClockReading,
-  HostEndpoint,
-  HostFacts,
-  HostWork,
-  MachineUse,
-  PartOptions,
-  Reached,
-  StartedPart,
-  Tunnelled,
-} from './agent-message.ts'
-import { EchoPorts, ownAddresses, reach } from './echo-ports.ts'
+import type { AgentCalls, AgentEvent, HostFacts, HostWork } from './agent-message.ts'
+import { EchoPorts, ownAddresses, reach, holdEchoPorts } from './echo-ports.ts'
 import { ReceivedFiles } from './received-files.ts'
 import { ServerPart } from './server-part.ts'
 import { Tunnels } from './tunnels.ts'
 
-/** Carries out the requests of the other side with the code of a local run. `close` ends everything that was started. */
-export class AgentService implements AgentCalls {
-  readonly #emit: (event: AgentEvent) => void
-  readonly #abort = new AbortController()
-  readonly #held = new Map<string, EchoPorts>()
-  readonly #parts = new Map<string, ServerPart>()
-  readonly #generators = new Map<number, GeneratorChannel>()
-  readonly #tunnels: Tunnels
-  readonly #files = new ReceivedFiles()
-  #jvms: { readonly name: string; readonly pool: JvmPool } | null = null
+/** An answer can be ready at once. */
+type Answers = {
+  readonly [Name in keyof AgentCalls]: (
+    ...args: Parameters<AgentCalls[Name]>
+  ) => ReturnType<AgentCalls[Name]> | Awaited<ReturnType<AgentCalls[Name]>>
+}
 
-  constructor(emit: (event: AgentEvent) => void) {
-    this.#emit = emit
-    this.#tunnels = new Tunnels(emit)
-  }
+export interface AgentService {
+  readonly answers: Answers
+  /** Ends everything that was started. */
+  close(): Promise<void>
+}
 
-  async close(): Promise<void> {
-    this.#abort.abort()
-    this.#tunnels.closeAll()
-    for (const generator of this.#generators.values()) generator.kill()
-    await Promise.all([
-      ...[...this.#generators.values()].map(({ exited }) => exited),
-      ...[...this.#parts.keys()].map((part) => this.stop(part)),
-      ...[...this.#held.keys()].map((part) => this.release(part)),
-    ])
-    await this.#jvms?.pool[Symbol.asyncDispose]()
-    // The servers used them.
-    await this.#files.remove()
-  }
+/** Carries out the requests of the other side with the code of a local run. */
+export function agentService(emit: (event: AgentEvent) => void): AgentService {
+  const abort = new AbortController()
+  const held = new Map<string, EchoPorts>()
+  const parts = new Map<string, ServerPart>()
+  const generators = new Map<number, GeneratorChannel>()
+  const tunnels = new Tunnels(emit)
+  const files = new ReceivedFiles()
+  let jvms: { readonly name: string; readonly pool: JvmPool } | null = null
 
-  facts(dataDir: string | null, logDir: string | null): Promise<HostFacts> {
-    const folders = foldersOf({ dataParent: dataDir, logParent: logDir, splitsLog: false })
-    const room = {
-      cores: usableCores(),
-      memoryBytes: usableMemoryBytes(),
-      freeBytes: freeBytesAt([folders.logFolder ?? folders.dataFolder]),
-    }
-    return Promise.resolve({ environment: environmentOf(folders), room, addresses: ownAddresses() })
-  }
-
-  clock(): Promise<ClockReading> {
-    return Promise.resolve({ machineMs: machineMs(), wallMs: Date.now() })
-  }
-
-  machineUse(): Promise<MachineUse> {
-    return Promise.resolve({ ...usableCpuTimes(), memoryUsedBytes: usedMemoryBytes() })
-  }
-
-  async check({ plan, faults }: HostWork): Promise<void> {
-    const found: Problem[] = []
-    const attempt = async (step: () => void | Promise<void>): Promise<void> => {
-      try {
-        await step()
-      } catch (error) {
-        if (!(error instanceof ZktuneError)) throw error
-        found.push(...(error instanceof InvalidInput ? error.problems : [error]))
-      }
-    }
-    const { dataFolder, logFolder } = foldersOf(plan)
-    await attempt(() => checkMachine(plan, machineRoom(dataFolder, logFolder)))
-    if (plan.voters > 0) await attempt(() => requireEngine(plan))
-    if (plan.voters > 0) {
-      const planned = faults.map((text) => parseFault(text))
-      await attempt(() => checkMachineFor(planned, plan))
-    }
-    throwProblems(found)
-  }
-
-  missingProvider(plan: RunPlan): Promise<MissingProvider | null> {
-    return Promise.resolve(missingProvider(plan))
-  }
-
-  probeDisks(dataDir: string | null, logDir: string | null, writes: ProbedWrites, ms: number): Promise<DiskResult> {
-    const folders = foldersOf({ dataParent: dataDir, logParent: logDir, splitsLog: false })
-    return probeDisks(folders, writes, ms, this.#abort.signal)
-  }
-
-  async hold(part: string, servers: number, address: string, ports: PortRange | null): Promise<readonly ServerPorts[]> {
-    const held = await EchoPorts.hold(servers, address, ports)
-    this.#held.set(part, held)
-    return held.servers
-  }
-
-  async release(part: string): Promise<void> {
-    const held = this.#held.get(part)
-    this.#held.delete(part)
-    await held?.release()
-  }
-
-  reach(endpoints: readonly HostEndpoint[]): Promise<readonly Reached[]> {
-    return Promise.all(endpoints.map(reach))
-  }
-
-  async start(name: string, plan: RunPlan, own: EnsemblePart, options: PartOptions): Promise<StartedPart> {
-    const part = new ServerPart(name, this.#emit)
-    this.#parts.set(name, part)
-    const jvms = options.jvmPool === null ? undefined : await this.#poolOf(options.jvmPool)
-    await this.release(name)
-    return await part.start(plan, own, options, jvms)
-  }
-
-  async stop(name: string): Promise<void> {
-    await this.release(name)
-    const part = this.#parts.get(name)
-    this.#parts.delete(name)
-    await part?.stop()
-  }
-
-  async servers(part: string): Promise<readonly RunningServer[]> {
-    return await (await this.#part(part).ensemble).servers()
-  }
-
-  async events(part: string): Promise<readonly ServerEvent[]> {
-    const events = await (await this.#part(part).ensemble).events()
-    return events.map((event) => ({ ...event, atMs: event.atMs + machineOffsetMs() }))
-  }
-
-  async logs(part: string): Promise<readonly (readonly [number, string])[]> {
-    return [...(await (await this.#part(part).ensemble).logs())]
-  }
-
-  async usage(part: string): Promise<readonly (readonly [number, ServerUse])[]> {
-    return [...(await (await this.#part(part).ensemble).usage())]
-  }
-
-  async ask(part: string, word: string, timeoutMs: number): Promise<readonly (readonly [number, string])[]> {
-    return [...(await (await this.#part(part).ensemble).control.ask(word, timeoutMs))]
-  }
-
-  async stopServer(part: string, id: number): Promise<void> {
-    await (await this.#part(part).ensemble).control.stop(id)
-  }
-
-  async killServer(part: string, id: number): Promise<void> {
-    await (await this.#part(part).ensemble).control.kill(id)
-  }
-
-  startServer(part: string, id: number, timeoutMs: number): Promise<ServerReturn> {
-    return this.#part(part).startServer(id, timeoutMs)
-  }
-
-  cancelStart(part: string, id: number): Promise<void> {
-    this.#part(part).cancelStart(id)
-    return Promise.resolve()
-  }
-
-  async isRunning(part: string, id: number): Promise<boolean> {
-    return await (await this.#part(part).ensemble).control.isRunning(id)
-  }
-
-  async allowExit(part: string, id: number): Promise<void> {
-    ;(await this.#part(part).ensemble).control.allowExit(id)
-  }
-
-  async pause(part: string, id: number): Promise<void> {
-    await (await this.#part(part).ensemble).control.pause(id)
-  }
-
-  async resume(part: string, id: number): Promise<void> {
-    await (await this.#part(part).ensemble).control.resume(id)
-  }
-
-  async probe(part: string, id: number, kind: ProbeKind): Promise<number> {
-    return await (await this.#part(part).ensemble).control.probe(id, kind)
-  }
-
-  async footprint(part: string, id: number): Promise<ServerFootprint> {
-    return await (await this.#part(part).ensemble).control.footprint(id)
-  }
-
-  async flushSnapshots(part: string, id: number): Promise<void> {
-    await (await this.#part(part).ensemble).control.flushSnapshots(id)
-  }
-
-  async loseData(part: string, id: number): Promise<void> {
-    await (await this.#part(part).ensemble).control.loseData(id)
-  }
-
-  async slowDisk(part: string, id: number, delayMs: number): Promise<void> {
-    const { control } = await this.#part(part).ensemble
-    await this.#part(part).disturbDisk(id, () => control.slowDisk(id, delayMs))
-  }
-
-  async fillDisk(part: string, id: number): Promise<void> {
-    const { control } = await this.#part(part).ensemble
-    await this.#part(part).disturbDisk(id, () => control.fillDisk(id))
-  }
-
-  async endDisk(part: string, id: number): Promise<void> {
-    await this.#part(part).endDisk(id)
-  }
-
-  receive(name: string, bytes: string): Promise<string> {
-    return this.#files.append(name, bytes)
-  }
-
-  unpack(path: string): Promise<string> {
-    return this.#files.unpack(path)
-  }
-
-  startGenerator(generator: number): Promise<void> {
-    const channel = startLocalGenerator({
-      onMessage: (message) => this.#emit({ kind: 'generator', generator, message }),
-      onEnd: (how, printed) => {
-        this.#generators.delete(generator)
-        this.#emit({ kind: 'generator-end', generator, how, printed })
-      },
-    })
-    this.#generators.set(generator, channel)
-    return Promise.resolve()
-  }
-
-  tellGenerator(generator: number, message: ToGenerator): Promise<void> {
-    this.#generators.get(generator)?.send(message)
-    return Promise.resolve()
-  }
-
-  killGenerator(generator: number): Promise<void> {
-    this.#generators.get(generator)?.kill()
-    return Promise.resolve()
-  }
-
-  connect(connection: number, to: ConnectTo): Promise<Tunnelled> {
-    return this.#tunnels.open(connection, to)
-  }
-
-  write(connection: number, bytes: string): Promise<void> {
-    this.#tunnels.write(connection, bytes)
-    return Promise.resolve()
-  }
-
-  disconnect(connection: number): Promise<void> {
-    this.#tunnels.close(connection)
-    return Promise.resolve()
-  }
-
-  findLeftovers(folders: readonly string[]): Promise<Found> {
-    return Promise.resolve(findLeftovers([...scratchFolders(), ...folders]))
-  }
-
-  async removeLeftovers(folders: readonly string[]): Promise<Found> {
-    const found = await this.findLeftovers(folders)
-    for (const leftover of found.leftovers) await removeLeftover(leftover)
-    return found
-  }
-
-  async #poolOf(name: string): Promise<JvmPool> {
-    if (this.#jvms?.name === name) return this.#jvms.pool
-    const earlier = this.#jvms?.pool
+  const poolOf = async (name: string): Promise<JvmPool> => {
+    if (jvms?.name === name) return jvms.pool
+    const earlier = jvms?.pool
     const pool = new JvmPool()
-    this.#jvms = { name, pool }
+    jvms = { name, pool }
     await earlier?.[Symbol.asyncDispose]()
     return pool
   }
-
-  #part(name: string): ServerPart {
-    const part = this.#parts.get(name)
+  const partOf = (name: string): ServerPart => {
+    const part = parts.get(name)
     if (part !== undefined) return part
     throw new ZktuneError('ServerFailed', {
       where: `servers ${name}`,
@@ -310,4 +67,130 @@ export class AgentService implements AgentCalls {
       mend: 'Run it again.',
     })
   }
+  const ensembleOf = (name: string): Promise<LocalEnsemble> => partOf(name).ensemble
+  const controlOf = async (name: string): Promise<ServerControl> => (await ensembleOf(name)).control
+
+  const answers: Answers = {
+    facts: hostFacts,
+    clock: () => ({ machineMs: machineMs(), wallMs: Date.now() }),
+    machineUse: () => ({ ...usableCpuTimes(), memoryUsedBytes: usedMemoryBytes() }),
+    check: checkHost,
+    missingProvider,
+    probeDisks: (dataParent, logParent, writes, ms) =>
+      probeDisks(foldersOf({ dataParent, logParent, splitsLog: false }), writes, ms, abort.signal),
+
+    async hold(part, servers, address, range) {
+      const ports = await holdEchoPorts(servers, address, range)
+      held.set(part, ports)
+      return ports.servers
+    },
+    async release(part) {
+      const ports = held.get(part)
+      held.delete(part)
+      await ports?.release()
+    },
+    reach: (endpoints) => Promise.all(endpoints.map(reach)),
+
+    async start(name, plan, own, options) {
+      const part = new ServerPart(name, emit)
+      parts.set(name, part)
+      const pool = options.jvmPool === null ? undefined : await poolOf(options.jvmPool)
+      await answers.release(name)
+      return await part.start(plan, own, options, pool)
+    },
+    async stop(name) {
+      await answers.release(name)
+      const part = parts.get(name)
+      parts.delete(name)
+      await part?.stop()
+    },
+    servers: async (part) => (await ensembleOf(part)).servers(),
+    async events(part) {
+      const events = await (await ensembleOf(part)).events()
+      return events.map((event) => ({ ...event, atMs: event.atMs + machineOffsetMs() }))
+    },
+    logs: async (part) => [...(await (await ensembleOf(part)).logs())],
+    usage: async (part) => [...(await (await ensembleOf(part)).usage())],
+
+    ask: async (part, word, timeoutMs) => [...(await (await controlOf(part)).ask(word, timeoutMs))],
+    stopServer: async (part, id) => (await controlOf(part)).stop(id),
+    killServer: async (part, id) => (await controlOf(part)).kill(id),
+    startServer: (part, id, timeoutMs) => partOf(part).startServer(id, timeoutMs),
+    cancelStart: (part, id) => partOf(part).cancelStart(id),
+    isRunning: async (part, id) => (await controlOf(part)).isRunning(id),
+    allowExit: async (part, id) => (await controlOf(part)).allowExit(id),
+    pause: async (part, id) => (await controlOf(part)).pause(id),
+    resume: async (part, id) => (await controlOf(part)).resume(id),
+    probe: async (part, id, kind) => (await controlOf(part)).probe(id, kind),
+    footprint: async (part, id) => (await controlOf(part)).footprint(id),
+    flushSnapshots: async (part, id) => (await controlOf(part)).flushSnapshots(id),
+    loseData: async (part, id) => (await controlOf(part)).loseData(id),
+    slowDisk: (part, id, delayMs) => partOf(part).disturbDisk(id, (control) => control.slowDisk(id, delayMs)),
+    fillDisk: (part, id) => partOf(part).disturbDisk(id, (control) => control.fillDisk(id)),
+    endDisk: (part, id) => partOf(part).endDisk(id),
+
+    receive: (name, bytes) => files.append(name, bytes),
+    unpack: (path) => files.unpack(path),
+
+    startGenerator(generator) {
+      const channel = startLocalGenerator({
+        onMessage: (message) => emit({ kind: 'generator', generator, message }),
+        onEnd: (how, printed) => {
+          generators.delete(generator)
+          emit({ kind: 'generator-end', generator, how, printed })
+        },
+      })
+      generators.set(generator, channel)
+    },
+    tellGenerator: (generator, message) => generators.get(generator)?.send(message),
+    killGenerator: (generator) => generators.get(generator)?.kill(),
+
+    connect: (connection, to) => tunnels.open(connection, to),
+    write: (connection, bytes) => tunnels.write(connection, bytes),
+    disconnect: (connection) => tunnels.close(connection),
+
+    findLeftovers: (folders) => findLeftovers([...scratchFolders(), ...folders]),
+    async removeLeftovers(folders) {
+      const found = await answers.findLeftovers(folders)
+      for (const leftover of found.leftovers) await removeLeftover(leftover)
+      return found
+    },
+  }
+
+  const close = async (): Promise<void> => {
+    abort.abort()
+    tunnels.closeAll()
+    for (const generator of generators.values()) generator.kill()
+    await Promise.all([
+      ...[...generators.values()].map(({ exited }) => exited),
+      ...[...parts.keys()].map(answers.stop),
+      ...[...held.keys()].map(answers.release),
+    ])
+    await jvms?.pool[Symbol.asyncDispose]()
+    // The servers used them.
+    await files.remove()
+  }
+  return { answers, close }
+}
+
+function hostFacts(dataParent: string | null, logParent: string | null): HostFacts {
+  const folders = foldersOf({ dataParent, logParent, splitsLog: false })
+  const room = {
+    cores: usableCores(),
+    memoryBytes: usableMemoryBytes(),
+    freeBytes: freeBytesAt([folders.logFolder ?? folders.dataFolder]),
+  }
+  return { environment: environmentOf(folders), room, addresses: ownAddresses() }
+}
+
+async function checkHost({ plan, faults }: HostWork): Promise<void> {
+  const found: Problem[] = []
+  const note = (error: unknown): void => addProblems(found, error)
+  const { dataFolder, logFolder } = foldersOf(plan)
+  gather(found, () => checkMachine(plan, machineRoom(dataFolder, logFolder)))
+  if (plan.voters > 0) {
+    await requireEngine(plan).catch(note)
+    await checkMachineFor(faults.map(parseFault), plan).catch(note)
+  }
+  throwProblems(found)
 }

@@ -2,7 +2,7 @@
 import { createServer, connect, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { durationText } from '../../../base/kernel/duration-text.ts'
-import { holdFreePorts, type HeldPorts } from '../../ensemble/ports.ts'
+import { holdFreePorts } from '../../ensemble/ports.ts'
 import type { ServerPorts } from '../../ensemble/server-config.ts'
 import { explainSystemError } from '../../../base/io/system-error.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
@@ -15,43 +15,32 @@ const PINGS = 20
 const REACH_TIMEOUT_MS = 3_000
 
 /** Until they are released, the ports answer with what they receive, so that other hosts can measure the round trip. */
-export class EchoPorts {
+export interface EchoPorts {
   readonly servers: readonly ServerPorts[]
-  readonly #held: readonly HeldPorts[]
-  readonly #sockets: ReadonlySet<Socket>
+  release(): Promise<void>
+}
 
-  private constructor(servers: readonly ServerPorts[], held: readonly HeldPorts[], sockets: ReadonlySet<Socket>) {
-    this.servers = servers
-    this.#held = held
-    this.#sockets = sockets
+/** @throws ZktuneError BadConfigValue for an address that this host does not have; PortInUse */
+export async function holdEchoPorts(count: number, address: string, range: PortRange | null): Promise<EchoPorts> {
+  await requireOwnAddress(address)
+  const sockets = new Set<Socket>()
+  const onConnection = (socket: Socket): void => {
+    sockets.add(socket)
+    socket.on('error', () => undefined) // `close` follows
+    socket.once('close', () => sockets.delete(socket))
+    socket.pipe(socket)
   }
-
-  /** @throws ZktuneError BadConfigValue for an address that this host does not have; PortInUse */
-  static async hold(servers: number, address: string, range: PortRange | null): Promise<EchoPorts> {
-    await requireOwnAddress(address)
-    const sockets = new Set<Socket>()
-    const onConnection = (socket: Socket): void => {
-      sockets.add(socket)
-      socket.on('error', () => undefined) // `close` follows
-      socket.once('close', () => sockets.delete(socket))
-      socket.pipe(socket)
-    }
-    const open = await holdFreePorts(servers * PORTS_PER_SERVER, {
-      host: address,
-      onConnection,
-      ...(range === null ? {} : { range }),
-    })
-    const own = await holdFreePorts(servers)
-    const ports = own.ports.map((admin, index): ServerPorts => {
+  const open = await holdFreePorts(count * PORTS_PER_SERVER, { host: address, onConnection, ...(range && { range }) })
+  const own = await holdFreePorts(count)
+  return {
+    servers: own.ports.map((admin, index) => {
       const [client = 0, peer = 0, election = 0] = open.ports.slice(index * PORTS_PER_SERVER)
       return { host: address, client, peer, election, admin, gateway: null }
-    })
-    return new EchoPorts(ports, [open, own], sockets)
-  }
-
-  async release(): Promise<void> {
-    for (const socket of this.#sockets) socket.destroy()
-    await Promise.all(this.#held.map((each) => each.release()))
+    }),
+    async release() {
+      for (const socket of sockets) socket.destroy()
+      await Promise.all([open.release(), own.release()])
+    },
   }
 }
 

@@ -13,13 +13,7 @@ export class ReceivedFiles {
   /** Appends bytes to a file. @param bytes as base64 @returns its path */
   async append(name: string, bytes: string): Promise<string> {
     if (this.#folders === null) process.on('exit', this.#onExit)
-    this.#folders ??= RunFolders.make({
-      replicas: 0,
-      dataParent: null,
-      logParent: null,
-      splitsLog: false,
-      folder: null,
-    })
+    this.#folders ??= RunFolders.make({ replicas: 0 })
     const path = join((await this.#folders).run, basename(name))
     appendFileSync(path, Buffer.from(bytes, 'base64'), { mode: 0o600 })
     return path

@@ -5,7 +5,7 @@ import { InvalidInput } from '../../../base/kernel/problems.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { EndedEarly } from '../../ensemble/local-process.ts'
 import { AGENT_PROTOCOL, type AgentHello, type FromAgent, type SentFailure, type ToAgent } from './agent-message.ts'
-import { AgentService } from './agent-service.ts'
+import { AgentService, agentService } from './agent-service.ts'
 
 interface AgentOptions {
   readonly input: Readable
@@ -32,7 +32,7 @@ export async function runAgent({
 }: AgentOptions): Promise<void> {
   // The other side tells a message from the output of a shell by its first field.
   const send = ({ kind, ...rest }: FromAgent): void => writeMessage(output, { kind, ...rest })
-  const service = new AgentService(send)
+  const service = agentService(send)
   const isTerminal = 'isTTY' in input && input.isTTY === true
   const hello: AgentHello = { kind: 'zktune-agent', version, protocol: AGENT_PROTOCOL, isTerminal }
   // A login script may have printed something without an end of line, such as the title of a window.
@@ -50,7 +50,7 @@ export async function runAgent({
     readLines(input, {
       onLine: (line) => {
         silence.refresh()
-        const message = requestIn(line)
+        const message = requestIn(line, service)
         if (message !== null) void answer(service, message).then(send)
       },
       onEnd: end,
@@ -59,9 +59,9 @@ export async function runAgent({
   await service.close()
 }
 
-async function answer(service: AgentService, { id, call, args }: ToAgent): Promise<FromAgent> {
+async function answer({ answers }: AgentService, { id, call, args }: ToAgent): Promise<FromAgent> {
   try {
-    const methods = service as unknown as Readonly<Record<string, (...given: readonly unknown[]) => Promise<unknown>>>
+    const methods = answers as unknown as Readonly<Record<string, (...given: readonly unknown[]) => unknown>>
     return { kind: 'done', id, result: (await methods[call]?.(...args)) ?? null }
   } catch (error) {
     return { kind: 'failed', id, failures: failuresOf(error) }
@@ -69,20 +69,15 @@ async function answer(service: AgentService, { id, call, args }: ToAgent): Promi
 }
 
 /** @returns null for a line that is no request, such as what a person types who tries the command */
-function requestIn(line: string): ToAgent | null {
+function requestIn(line: string, { answers }: AgentService): ToAgent | null {
   try {
     const message = JSON.parse(line, concealing) as Partial<ToAgent> | null
     const isRequest = typeof message?.id === 'number' && Array.isArray(message.args)
-    const isKnown = typeof message?.call === 'string' && isCall(message.call)
+    const isKnown = typeof message?.call === 'string' && Object.hasOwn(answers, message.call)
     return isRequest && isKnown ? (message as ToAgent) : null
   } catch {
     return null
   }
-}
-
-function isCall(name: string): boolean {
-  const own = Object.getOwnPropertyNames(AgentService.prototype)
-  return own.includes(name) && name !== 'constructor' && name !== 'close'
 }
 
 function failuresOf(error: unknown): readonly SentFailure[] {

@@ -1,5 +1,5 @@
 import type { JvmPool } from '../../ensemble/apache/jvm-pool.ts'
-import type { DiskDisturbance, ServerReturn } from '../../ensemble/ensemble.ts'
+import type { DiskDisturbance, ServerReturn, ServerControl } from '../../ensemble/ensemble.ts'
 import type { LocalEnsemble } from '../../ensemble/local-ensemble.ts'
 import { startPlannedEnsemble } from '../../ensemble/start-ensemble.ts'
 import type { EnsemblePart } from '../../ensemble/ensemble-options.ts'
@@ -79,9 +79,10 @@ export class ServerPart {
   }
 
   /** Further disturbances of the same disk wait for nobody: the last one counts. */
-  async disturbDisk(id: number, begin: () => Promise<DiskDisturbance>): Promise<void> {
+  async disturbDisk(id: number, begin: (control: ServerControl) => Promise<DiskDisturbance>): Promise<void> {
+    const { control } = await this.ensemble
     await this.endDisk(id)
-    this.#disks.set(id, await begin())
+    this.#disks.set(id, await begin(control))
   }
 
   async endDisk(id: number): Promise<void> {

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { fillDisk } from '../../../../src/harness/ensemble/disk-filler.ts'
 import { startEnsemble } from '../../../../src/harness/ensemble/start-ensemble.ts'
-import { DiskFiller } from '../../../../src/harness/ensemble/disk-filler.ts'
 import { parseFault } from '../../../../src/harness/fault/fault-plan.ts'
 import { injectFaults } from '../../../../src/harness/fault/inject-faults.ts'
 import { MAIN } from '../../command-line.ts'
@@ -28,7 +28,7 @@ describe.runIf(has('root'))('a small file system', () => {
     mkdirSync(join(folder, 'run'))
     const write = (): void => writeFileSync(join(folder, 'data'), Buffer.alloc(100_000))
     write()
-    const filler = await DiskFiller.begin(join(folder, 'run'))
+    const filler = await fillDisk(join(folder, 'run'))
     expect(() => writeFileSync(join(folder, 'more'), 'x')).toThrow('ENOSPC')
     await filler.end()
     write()
@@ -39,7 +39,7 @@ describe.runIf(has('root'))('a small file system', () => {
     const lines = ['tickTime=2000', `dataDir=${folder}/data`, 'clientPortAddress=127.0.0.1', 'clientPort=0']
     writeFileSync(config, `${lines.join('\n')}\n`)
     mkdirSync(join(folder, 'run'))
-    const filler = await DiskFiller.begin(join(folder, 'run'))
+    const filler = await fillDisk(join(folder, 'run'))
     const { status, stderr } = spawnSync(process.execPath, [MAIN, 'server', config], {
       encoding: 'utf8',
       timeout: 20_000,
