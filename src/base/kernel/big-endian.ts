@@ -47,3 +47,13 @@ export function writeFloat64(bytes: Uint8Array, at: number, value: number): void
 }
 
 const eight = new DataView(new ArrayBuffer(8))
+
+/** Exact up to 2^53. Unlike the functions above, these two check the bounds. */
+export function readUint64(bytes: Buffer, at: number): number {
+  return bytes.readUInt32BE(at) * 2 ** 32 + bytes.readUInt32BE(at + 4)
+}
+
+export function writeUint64(bytes: Buffer, at: number, value: number): void {
+  bytes.writeUInt32BE(Math.floor(value / 2 ** 32), at)
+  bytes.writeUInt32BE(value >>> 0, at + 4)
+}

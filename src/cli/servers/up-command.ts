@@ -1,3 +1,7 @@
+import type { RunningServer } from '../../harness/ensemble/ensemble.ts'
+import type { HostsEnsemble } from '../../harness/hosts/hosts-ensemble.ts'
+import { checkSessionRoom } from '../../harness/measure/generators/session-room.ts'
+import { openHosts } from '../../library/plan/plan-hosts.ts'
 import { noteSlowerMachine } from '../../library/plan/slower-machine.ts'
 import { hardwareText } from '../../plan/model/hardware-text.ts'
 import { once } from 'node:events'
@@ -5,9 +9,8 @@ import { resolve } from 'node:path'
 
 import { commandLine } from '../../base/text/command-line.ts'
 import { adminPrefixOf } from '../../harness/ensemble/closed-copy.ts'
-import type { LocalEnsemble, LocalRunningServer } from '../../harness/ensemble/local-ensemble.ts'
+import type { LocalEnsemble } from '../../harness/ensemble/local-ensemble.ts'
 import { startPlannedEnsemble } from '../../harness/ensemble/start-ensemble.ts'
-import type { RunOptions } from '../../harness/ensemble/ensemble-options.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -16,20 +19,18 @@ import { ensembleSizeText } from '../../plan/steps/ensemble-size.ts'
 import { refuseUnlessCan } from '../../plan/model/engine.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { linksText } from '../../report/config/links-text.ts'
-import { planDocument } from '../../report/config/plan-document.ts'
 import { stateText } from '../../plan/model/state-text.ts'
 import { openStandingSessions } from '../../harness/measure/generators/standing-sessions.ts'
 import { noteState } from '../../library/plan/plan-state.ts'
-import { upDocument } from '../../report/servers/up-document.ts'
+import { upDocument, type UpFacts } from '../../report/servers/up-document.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { UpFlags } from '../../library/call/options.ts'
 import { withProduction } from '../../library/plan/production-source.ts'
 import { checkReleaseFlag } from '../../library/plan/chosen-release.ts'
-import { sourceOf } from '../../library/plan/plan-source.ts'
+import { printPlan } from '../shell/print-plan.ts'
 import { ServerWatch } from './server-watch.ts'
 import type { Shell } from '../shell/shell.ts'
-import { upOnHosts } from './up-hosts.ts'
 import { withAssignedFlags } from '../../plan/profiles/assignments.ts'
 import { UP_FLAGS } from '../../library/call/flags/server-flags.ts'
 import { terminalText } from '../../report/document/terminal.ts'
@@ -43,7 +44,7 @@ const PORT_MAX = 65_535
 
 /** Starts an ensemble, prints its address and runs it until the signal. */
 export async function up(given: UpFlags, shell: Shell): Promise<ExitCode> {
-  const { progress, signal } = shell
+  const { signal } = shell
   const problems: Problem[] = []
   const flags = withAssignedFlags(given, UP_FLAGS, problems)
   const port = gather(problems, () => readPort(flags))
@@ -57,33 +58,28 @@ export async function up(given: UpFlags, shell: Shell): Promise<ExitCode> {
   )
   checkReleaseFlag(flags.zookeeperVersion, plan.engine, shell.settings)
   refuseWorkload(plan)
-  if (flags.printConfig === true) {
-    shell.print(
-      flags.json === true
-        ? `${JSON.stringify(plan, null, 2)}\n`
-        : terminalText(
-            planDocument(plan, (flag) => sourceOf(flag, shell.settings)),
-            shell.terminal,
-          ),
-    )
-    return EXIT.done
-  }
+  if (flags.printConfig === true) return printPlan(plan, flags, shell)
+  await (plan.hosts === undefined ? upHere(plan, port, flags, shell) : upOnHosts(plan, flags, shell))
+  return EXIT.interrupted
+}
 
-  if (plan.hosts !== undefined) return await upOnHosts(plan, flags, shell)
+/** @param port null: the default ports of ZooKeeper if they are free, otherwise any free ports */
+async function upHere(plan: RunPlan, port: number | null, flags: UpFlags, shell: Shell): Promise<void> {
+  const { progress, signal } = shell
   for (const text of startNotes(plan)) progress.note(text)
   await noteSlowerMachine(plan, shell)
   noteState(plan, flags.keep === true || flags.data !== undefined, shell)
-  progress.show({
-    phase: `starting ${ensembleSizeText(plan)}`,
-    totalMs: null,
-    opsPerSecond: null,
-  })
+  progress.show({ phase: `starting ${ensembleSizeText(plan)}`, totalMs: null, opsPerSecond: null })
   const watch = new ServerWatch((text) => progress.note(text))
-  const ensemble = await start(plan, port, shell, {
+  const keptIn = flags.data === undefined ? null : resolve(flags.data)
+  const onOtherPorts = (taken: string): void => progress.note(`${taken} is in use. Using free ports instead.`)
+  const ensemble = await startPlannedEnsemble(plan, {
     signal,
     keepsAcls: true,
     keep: flags.keep === true,
-    folder: flags.data === undefined ? null : resolve(flags.data),
+    folder: keptIn,
+    firstClientPort: port ?? ZOOKEEPER_PORT,
+    ...(port === null && { onOtherPorts }),
     onServerExit: (id, code, killedBy) => watch.onExit(id, killedBy ?? `exit code ${code}`),
     onServerWaiting: (id, text) => progress.note(`Server ${id} is ${text}`),
   })
@@ -91,17 +87,75 @@ export async function up(given: UpFlags, shell: Shell): Promise<ExitCode> {
     await using _standing = await openStandingSessions(plan, ensemble, { signal })
     const servers = await ensemble.servers()
     watch.start(ensemble, servers)
-    progress.end()
-    shell.print(flags.json === true ? readyLine(ensemble, servers) : readyText(plan, ensemble, servers, flags, shell))
-    if (!signal.aborted) await once(signal, 'abort')
+    await serve(plan, ensemble, { servers, keptIn, links: linksText(plan.links) }, flags, shell)
   } finally {
     watch.stop()
     await ensemble.stop()
   }
-  progress.note(
-    flags.keep === true && flags.data === undefined ? `Stopped. Data folder: ${ensemble.folder}` : 'Stopped.',
-  )
-  return EXIT.interrupted
+  progress.note(flags.keep === true && keptIn === null ? `Stopped. Data folder: ${ensemble.folder}` : 'Stopped.')
+}
+
+async function upOnHosts(given: RunPlan, flags: UpFlags, shell: Shell): Promise<void> {
+  const { progress, signal } = shell
+  refuseLocalFlags(flags)
+  await using hosts = await openHosts(given, shell)
+  if (hosts === null) throw new TypeError('the plan must have hosts')
+  const plan = hosts.planned(given)
+  if (plan.state !== undefined) checkSessionRoom(plan)
+  await hosts.check(plan)
+  noteState(plan, flags.keep === true, shell)
+  for (const text of startNotes(plan)) progress.note(text)
+  progress.show({ phase: `starting ${ensembleSizeText(plan)}`, totalMs: null, opsPerSecond: null })
+  await using ensemble = await hosts.open(plan, {
+    keepsAcls: true,
+    signal,
+    keep: flags.keep === true,
+    onServerExit: (id, code, killedBy) =>
+      progress.note(`Server ${id} ended unexpectedly (${killedBy ?? `exit code ${code}`}).`),
+    onHostLost: ({ host, servers, what }) =>
+      progress.note(`Host ${host} was lost with ${servers.map((id) => `server ${id}`).join(', ')}: ${what}`),
+  })
+  await using _standing = await openStandingSessions(plan, ensemble, { signal, places: hosts })
+  await serve(plan, ensemble, { servers: await ensemble.servers(), keptIn: null, links: null }, flags, shell)
+  await ensemble.stop()
+  progress.note(flags.keep === true ? `Stopped. Data folders: ${ensemble.folder}` : 'Stopped.')
+}
+
+/** Prints how to reach the servers, and waits for the signal. */
+async function serve(
+  plan: RunPlan,
+  ensemble: LocalEnsemble | HostsEnsemble,
+  own: Pick<UpFacts, 'keptIn' | 'links'> & { readonly servers: readonly RunningServer[] },
+  flags: UpFlags,
+  shell: Shell,
+): Promise<void> {
+  const { hosts, bootMs, digest } = ensemble
+  const access = { hosts, tls: ensemble.tls?.files ?? null, sasl: ensemble.saslFiles, digest }
+  shell.progress.end()
+  if (flags.json === true) {
+    const servers = own.servers.map(({ id, machine, pid, role, host, clientPort, adminPort, dataDir, config }) => {
+      return { id, machine, pid, role, ...(plan.hosts && { host }), clientPort, adminPort, dataDir, config }
+    })
+    shell.print(`${JSON.stringify({ ...access, adminPrefix: adminPrefixOf(digest), servers })}\n`)
+  } else {
+    const { isUnsafe, notHonoured, clients } = plan
+    const ofPlan = { auth: clients.auth, isUnsafe, hardware: hardwareText(plan), state: stateText(plan), notHonoured }
+    shell.print(terminalText(upDocument({ ...access, ...own, ...ofPlan, bootMs }), shell.terminal))
+  }
+  if (!shell.signal.aborted) await once(shell.signal, 'abort')
+}
+
+function refuseLocalFlags({ data, port }: UpFlags): void {
+  const problems: Problem[] = []
+  if (data !== undefined) {
+    const what = 'the servers run on other hosts, which keep no data after the end'
+    problems.push({ code: 'UsageConflict', where: '--data', what, mend: 'Remove it, or use --keep.' })
+  }
+  if (port !== undefined) {
+    const what = 'servers on other hosts use free ports there'
+    problems.push({ code: 'UsageConflict', where: '--port', what, mend: 'Remove it.' })
+  }
+  throwProblems(problems)
 }
 
 function readPort(flags: UpFlags): number | null {
@@ -125,51 +179,4 @@ function refuseWorkload(plan: RunPlan): void {
     what: `"${name}" is a workload profile, but zktune up creates no load`,
     mend: `Remove it, or measure it with: ${commandLine('zktune bench', [], { '--workload': plan.workload.file ?? name })}`,
   })
-}
-
-/** @param port null: the default ports of ZooKeeper if they are free, otherwise any free ports */
-async function start(plan: RunPlan, port: number | null, shell: Shell, options: RunOptions): Promise<LocalEnsemble> {
-  if (port !== null) return await startPlannedEnsemble(plan, { ...options, firstClientPort: port })
-  return await startPlannedEnsemble(plan, {
-    ...options,
-    firstClientPort: ZOOKEEPER_PORT,
-    onOtherPorts: (taken) => shell.progress.note(`${taken} is in use. Using free ports instead.`),
-  })
-}
-
-function readyLine(ensemble: LocalEnsemble, servers: readonly LocalRunningServer[]): string {
-  const { digest } = ensemble
-  const shown = servers.map(({ id, pid, role, clientPort, adminPort, dataDir, config }) => {
-    return { id, pid, role, clientPort, adminPort, dataDir, config }
-  })
-  return `${JSON.stringify({ hosts: ensemble.hosts, tls: ensemble.tls?.files ?? null, sasl: ensemble.saslFiles, digest, adminPrefix: adminPrefixOf(digest), servers: shown })}\n`
-}
-
-function readyText(
-  plan: RunPlan,
-  ensemble: LocalEnsemble,
-  servers: readonly LocalRunningServer[],
-  flags: UpFlags,
-  shell: Shell,
-): string {
-  const { isUnsafe, notHonoured } = plan
-  const keptIn = flags.data === undefined ? null : resolve(flags.data)
-  return terminalText(
-    upDocument({
-      hosts: ensemble.hosts,
-      bootMs: ensemble.bootMs,
-      tls: ensemble.tls?.files ?? null,
-      auth: plan.clients.auth,
-      sasl: ensemble.saslFiles,
-      servers,
-      keptIn,
-      isUnsafe,
-      links: linksText(plan.links),
-      hardware: hardwareText(plan),
-      state: stateText(plan),
-      digest: ensemble.digest,
-      notHonoured,
-    }),
-    shell.terminal,
-  )
 }

@@ -30,11 +30,6 @@ export async function fsck(path: string, flags: FsckFlags, shell: Shell): Promis
     servers,
   }
   if (flags.json === true) shell.print(`${JSON.stringify(document, null, 2)}\n`)
-  else
-    shell.print(
-      flags.quiet === true
-        ? terminalText(fsckVerdicts(servers), shell.terminal)
-        : terminalText(fsckDocument(servers), shell.terminal),
-    )
+  else shell.print(terminalText(flags.quiet === true ? fsckVerdicts(servers) : fsckDocument(servers), shell.terminal))
   return isDamaged ? EXIT.worse : EXIT.done
 }

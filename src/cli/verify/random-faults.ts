@@ -2,19 +2,15 @@
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
 import type { VerifyFlags } from '../../library/call/options.ts'
-import { pageAssets } from '../../library/call/page-assets.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
-import { htmlText } from '../../report/document/html.ts'
-import { markdownText } from '../../report/document/markdown.ts'
-import { terminalText } from '../../report/document/terminal.ts'
 import { searchDocument } from '../../report/verify/search-document.ts'
 import { plannedChange, wholeDeployment } from '../../tools/verify/rehearsal/planned-change.ts'
 import type { RandomFaultsResult } from '../../tools/verify/rehearsal/search/search-result.ts'
 import { replayCommand, replaySteps, searchFaults } from '../../tools/verify/rehearsal/search/search.ts'
 import { RANDOM_FAULT, stepsOfFault } from '../../tools/verify/rehearsal/search/steps.ts'
-import { writeExports } from '../shell/export-files.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
 import type { Shell } from '../shell/shell.ts'
+import { showResult } from './verify-output.ts'
 
 /** @param planOf reads the plan of `verify` from flags */
 export async function runRandomFaults(
@@ -49,13 +45,7 @@ export async function runRandomFaults(
     search,
     replay: replayCommand(plan, search),
   }
-  const json = (): string => `${JSON.stringify(result, null, 2)}\n`
-  shell.print(flags.json === true ? json() : terminalText(searchDocument(result), shell.terminal))
-  writeExports(flags.export ?? [], {
-    '.json': json,
-    '.md': () => markdownText(searchDocument(result), 2),
-    '.html': () => htmlText(searchDocument(result), pageAssets()),
-  })
+  showResult(result, () => searchDocument(result), flags, shell)
   return { violated: EXIT.violated, held: EXIT.done, undecided: EXIT.interrupted }[result.verdict]
 }
 

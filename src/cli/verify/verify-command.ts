@@ -15,7 +15,6 @@ import { gather, throwProblems, type Problem } from '../../base/kernel/problems.
 import { checkSessionRoom } from '../../harness/measure/generators/session-room.ts'
 import { refuseUnlessCan } from '../../plan/model/engine.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
-import { planDocument } from '../../report/config/plan-document.ts'
 import { verifyDocument } from '../../report/verify/verify-document.ts'
 import { auditRun, countsOf } from '../../tools/verify/audit-run.ts'
 import { defaultFaults } from '../../tools/verify/default-faults.ts'
@@ -26,22 +25,19 @@ import type { VerifyResult } from '../../tools/verify/verify-result.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import { checkReleaseFlag } from '../../library/plan/chosen-release.ts'
-import { sourceOf } from '../../library/plan/plan-source.ts'
 import { withProduction } from '../../library/plan/production-source.ts'
 import { resultsParent } from '../../library/call/results-place.ts'
+import { printPlan } from '../shell/print-plan.ts'
 import type { Shell } from '../shell/shell.ts'
 import type { VerifyFlags } from '../../library/call/options.ts'
-import { checkExports, checkOutputFlag, writeExports } from '../shell/export-files.ts'
-import { pageAssets } from '../../library/call/page-assets.ts'
-import { htmlText } from '../../report/document/html.ts'
-import { markdownText } from '../../report/document/markdown.ts'
+import { checkExports, checkOutputFlag } from '../shell/export-files.ts'
 import { withAssignedFlags } from '../../plan/profiles/assignments.ts'
 import { VERIFY_FLAGS } from '../../library/call/flags/verify-flags.ts'
-import { terminalText } from '../../report/document/terminal.ts'
 import { DEFAULT_PROFILES } from '../../plan/profiles/profile.ts'
 import { startNotes } from '../../plan/gaps/plan-gaps.ts'
 import { planFor } from '../../library/plan/planner.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
+import { showResult } from './verify-output.ts'
 
 const DURATION_MIN_MS = 5_000
 const SESSIONS = 10
@@ -85,17 +81,7 @@ export async function verify(given: VerifyFlags, shell: Shell): Promise<ExitCode
   }
   const plan = await interruptibly(() => planned(source, shell, problems), shell.signal)
   const schedule = scheduled(plan, flags)
-  if (flags.printConfig === true) {
-    shell.print(
-      flags.json === true
-        ? `${JSON.stringify(plan, null, 2)}\n`
-        : terminalText(
-            planDocument(plan, (flag) => sourceOf(flag, shell.settings)),
-            shell.terminal,
-          ),
-    )
-    return EXIT.done
-  }
+  if (flags.printConfig === true) return printPlan(plan, flags, shell)
   return await judge(await run(plan, schedule, flags, shell), { saved: null, flags, ignored }, shell)
 }
 
@@ -228,13 +214,7 @@ function finish(saved: SavedHistory, audit: AuditResult, given: Judging, shell: 
     historyFile,
     ...(rehearsal === undefined ? {} : { rehearsal }),
   }
-  const json = (): string => `${JSON.stringify(result, null, 2)}\n`
-  shell.print(flags.json === true ? json() : terminalText(verifyDocument(result), shell.terminal))
-  writeExports(flags.export ?? [], {
-    '.json': json,
-    '.md': () => markdownText(verifyDocument(result), 2),
-    '.html': () => htmlText(verifyDocument(result), pageAssets()),
-  })
+  showResult(result, () => verifyDocument(result), flags, shell)
   if (result.verdict === 'violated') return EXIT.violated
   if (shell.signal.aborted || (saved.run.partial && file === null)) return EXIT.interrupted
   if (flags.saveHistory !== undefined && historyFile === null) return EXIT.failed

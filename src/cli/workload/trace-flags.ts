@@ -1,6 +1,6 @@
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import type { TraceOptions } from '../../tools/learn/start-trace.ts'
 import type { WorkloadFlags } from '../../library/call/options.ts'
+import type { TraceOptions } from '../../tools/learn/trace-recorder.ts'
 
 /** @returns null without `--trace`. @throws ZktuneError UsageConflict */
 export function traceOptionsOf({ trace, keepPaths }: Pick<WorkloadFlags, 'trace' | 'keepPaths'>): TraceOptions | null {

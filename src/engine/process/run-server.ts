@@ -1,7 +1,7 @@
 import { performance } from 'node:perf_hooks'
 import { removeOrphanedNow } from './orphaned-folders.ts'
 import type { ServerMessage, ServerRole, ServerOrder } from './server-message.ts'
-import { asProbeRequest, liveHeapBytes } from './server-probe.ts'
+import { liveHeapBytes } from './server-probe.ts'
 import { endWithParent } from '../../base/io/parent-watch.ts'
 import { errnoOf, explainSystemError } from '../../base/io/system-error.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
@@ -62,10 +62,13 @@ export async function runServer(options: RunServerOptions): Promise<void> {
     })
     if (process.connected)
       setTimeout(() => endWithParent(ORPHAN_GRACE_MS, options.orphanRemoves), WATCH_AFTER_MS).unref()
-    process.on('message', (message: ServerOrder | object) => {
+    process.on('message', (message: ServerOrder) => {
       if (message === 'stop') end({ kind: 'asked' })
       else if (message === 'purge') server.purge()
-      else void (message === 'tell-cpu' ? tellCpu() : answerProbe(message, server))
+      else if (message === 'tell-cpu') void tellCpu()
+      else if (message === 'live-heap') void sendToParent({ kind: 'probed', value: liveHeapBytes() })
+      else if (message === 'snapshot')
+        void server.takeSnapshot().then((value) => sendToParent({ kind: 'probed', value }))
     })
     const ended = await ending
     if (ended.kind === 'failed') throw ended.error
@@ -86,13 +89,6 @@ function tellCpu(): Promise<void> {
     cpuMs: (user + system) / 1_000,
     loopMs: performance.eventLoopUtilization().active,
   })
-}
-
-async function answerProbe(message: unknown, server: RunnableServer): Promise<void> {
-  const request = asProbeRequest(message)
-  if (request === null) return
-  const value = request.probe === 'snapshot' ? await server.takeSnapshot() : liveHeapBytes()
-  await sendToParent({ kind: 'probed', value })
 }
 
 type Ending = { readonly kind: 'asked' | 'orphaned' } | { readonly kind: 'failed'; readonly error: Error }

@@ -1,4 +1,5 @@
 import type { ErrorCode } from '../../base/kernel/errors.ts'
+import type { ProbeKind } from './server-probe.ts'
 
 export type ServerRole = 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only' | 'down'
 
@@ -15,7 +16,7 @@ export type ServerMessage =
       readonly text: string
     }
   | {
-      /** The answer to a `ProbeRequest`. */
+      /** The answer to a `ProbeKind`. */
       readonly kind: 'probed'
       readonly value: number
     }
@@ -35,12 +36,4 @@ export type ServerMessage =
     }
 
 /** Messages of the parent. `stop` is for Windows, where a signal kills at once. */
-export type ServerOrder = 'stop' | 'purge' | 'tell-cpu'
-
-const KINDS: readonly ServerMessage['kind'][] = ['serving', 'waiting', 'probed', 'cpu', 'failed']
-
-/** @returns null for any other message */
-export function asServerMessage(value: unknown): ServerMessage | null {
-  if (typeof value !== 'object' || value === null || !('kind' in value)) return null
-  return KINDS.some((kind) => kind === value.kind) ? (value as ServerMessage) : null
-}
+export type ServerOrder = 'stop' | 'purge' | 'tell-cpu' | ProbeKind

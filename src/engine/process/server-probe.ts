@@ -6,17 +6,7 @@ import { runInNewContext } from 'node:vm'
  * - `live-heap`: bytes in use after a full collection
  * - `snapshot`: writes one; its duration in milliseconds
  */
-export type ProbeKind = ProbeRequest['probe']
-
-export interface ProbeRequest {
-  readonly probe: 'live-heap' | 'snapshot'
-}
-
-/** @returns null for any other message */
-export function asProbeRequest(value: unknown): ProbeRequest | null {
-  if (typeof value !== 'object' || value === null || !('probe' in value)) return null
-  return value.probe === 'live-heap' || value.probe === 'snapshot' ? { probe: value.probe } : null
-}
+export type ProbeKind = 'live-heap' | 'snapshot'
 
 /** Includes buffers, which hold large values and the recent log outside the JavaScript heap. */
 export function liveHeapBytes(): number {

@@ -9,13 +9,12 @@ import type { DiskModel } from '../../base/kernel/disk-model.ts'
 import { HttpServers } from '../server/admin/http-servers.ts'
 import type { ServerSettings } from '../server/settings.ts'
 import { ZooServer } from '../server/zoo-server.ts'
-import type { TlsSettings } from '../../config/zoocfg/settings/tls-settings.ts'
 import { tlsOptionsOf } from './client-tls.ts'
 import { withoutLeftoverFlag } from './leftover-flag.ts'
 import { peerTlsOf } from './peer-tls.ts'
 import { removePidFile, writePidFile } from './pid-file.ts'
-import { StoreWatch } from './store-watch.ts'
 import type { RunnableServer, ServerHooks } from './run-server.ts'
+import { watchStores } from './store-watch.ts'
 
 /**
  * HTTP starts after the server has begun to serve clients, which speeds up its startup, but at the latest after this
@@ -63,13 +62,13 @@ export function startServer(
   noteMissingUsers(settings, hooks.onNote)
   writePidFile(settings.dataDir)
   server.start()
-  const watches = watchStores(settings, server, hooks.onNote)
+  const endsOfWatches = reloadOnChange(settings, server, hooks.onNote)
   return {
     takeSnapshot: () => new Promise((resolve) => server.takeSnapshot(resolve)),
     purge: () => server.purge(),
     stop: () =>
       new Promise((resolve) => {
-        for (const watch of watches) watch.stop()
+        for (const end of endsOfWatches) end()
         httpServers.stop(() => {
           server.stop(() => {
             removePidFile(settings.dataDir)
@@ -87,48 +86,30 @@ function noteMissingUsers({ saslUsers, peerSasl, security }: ServerSettings, onN
   onNote(`${loginFile.value} has no section "${section}", so clients cannot log in with SASL`)
 }
 
-/** @returns one watch for each set of stores whose changes apply without a restart */
-function watchStores(
+/** Watches each set of stores whose changes apply without a restart. @returns the ends of these watches */
+function reloadOnChange(
   { secureClient, tls, peerTls, peers }: ServerSettings,
   server: ZooServer,
   onNote: (note: string) => void,
-): readonly { stop(): void }[] {
-  const watches: { stop(): void }[] = []
-  const watch = <T>(
-    stores: Pick<TlsSettings, 'keyStore' | 'trustStore'>,
-    of: string,
-    read: () => T,
-    use: (options: T) => void,
-  ): void => {
-    watches.push(
-      new StoreWatch({
-        stores: [stores.keyStore, stores.trustStore],
-        read,
-        onChange: (options) => {
-          use(options)
-          onNote(`reloaded keys and certificates; new ${of} connections use them`)
-        },
-        onError: (error) =>
-          onNote(`cannot reload keys and certificates, so the previous ones stay in use: ${error.message}`),
-      }),
-    )
+): (() => void)[] {
+  const noting = (of: string, reload: () => void) => (): void => {
+    try {
+      reload()
+      onNote(`reloaded keys and certificates; new ${of} connections use them`)
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error)
+      onNote(`cannot reload keys and certificates, so the previous ones stay in use: ${reason}`)
+    }
   }
+  const ends: (() => void)[] = []
   if (secureClient !== null && tls.reloadsCertificates) {
-    watch(
-      tls,
-      'client',
-      () => tlsOptionsOf(tls),
-      (options) => server.setTls(options),
-    )
+    const reload = noting('client', () => server.setTls(tlsOptionsOf(tls)))
+    ends.push(watchStores(tls, reload))
   }
   const between = peers.tls
   if (peerTls !== null && between?.reloadsCertificates === true) {
-    watch(
-      between,
-      'server',
-      () => peerTlsOf(between),
-      (options) => server.setPeerTls(options),
-    )
+    const reload = noting('server', () => server.setPeerTls(peerTlsOf(between)))
+    ends.push(watchStores(between, reload))
   }
-  return watches
+  return ends
 }

@@ -1,3 +1,5 @@
+import { writeUint64, readUint64 } from '../../base/kernel/big-endian.ts'
+
 /**
  * A segment is one file of the log, named `log.<first mark>-<sequence>-<salt>`, mark and salt in hexadecimal:
  *
@@ -38,7 +40,6 @@ const LAYOUTS_READ: readonly number[] = [1, 2]
 const START_SIZE = 24
 
 const NAME = /^log\.([0-9a-f]+)-([0-9]+)-([0-9a-f]{8})$/
-const TWO_32 = 2 ** 32
 
 export function segmentName(firstMark: number, sequence: number, salt: number): string {
   return `log.${firstMark.toString(16)}-${sequence}-${salt.toString(16).padStart(8, '0')}`
@@ -65,8 +66,8 @@ export function encodeStart(start: StartRecord): Buffer {
   const bytes = Buffer.alloc(START_SIZE)
   bytes.writeUInt32BE(LAYOUT_VERSION, 0)
   bytes.writeUInt32BE(start.preambleCount, 4)
-  writeSafe(bytes, 8, start.previousGroup)
-  writeSafe(bytes, 16, start.previousEnd)
+  writeUint64(bytes, 8, start.previousGroup)
+  writeUint64(bytes, 16, start.previousEnd)
   return bytes
 }
 
@@ -75,16 +76,7 @@ export function decodeStart(payload: Buffer): StartRecord | null {
   if (payload.length !== START_SIZE || !LAYOUTS_READ.includes(payload.readUInt32BE(0))) return null
   return {
     preambleCount: payload.readUInt32BE(4),
-    previousGroup: readSafe(payload, 8),
-    previousEnd: readSafe(payload, 16),
+    previousGroup: readUint64(payload, 8),
+    previousEnd: readUint64(payload, 16),
   }
-}
-
-function writeSafe(bytes: Buffer, at: number, value: number): void {
-  bytes.writeUInt32BE(Math.floor(value / TWO_32), at)
-  bytes.writeUInt32BE(value >>> 0, at + 4)
-}
-
-function readSafe(bytes: Buffer, at: number): number {
-  return bytes.readUInt32BE(at) * TWO_32 + bytes.readUInt32BE(at + 4)
 }

@@ -11,6 +11,7 @@
  * far, and detects missing, repeated and foreign chunks. Nothing may follow the trailer.
  */
 import { crc32 } from 'node:zlib'
+import { writeUint64, readUint64 } from '../../base/kernel/big-endian.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Disk } from '../../base/kernel/ports.ts'
 import { GzipSource } from './gzip-member.ts'
@@ -19,7 +20,6 @@ const HEADER_SIZE = 20
 const TRAILER_SIZE = 16
 const TRAILER_MARK = 0xffffffff
 const MAGIC = Buffer.from('zktsnap1', 'latin1')
-const TWO_32 = 2 ** 32
 
 const NAME = /^snapshot\.([0-9a-f]+)(\.gz)?$/
 
@@ -48,7 +48,7 @@ export class SnapshotEncoder {
   header(slot: number): Buffer {
     const bytes = Buffer.alloc(HEADER_SIZE)
     MAGIC.copy(bytes)
-    writeSafe(bytes, 8, slot)
+    writeUint64(bytes, 8, slot)
     return this.#closed(bytes)
   }
 
@@ -64,7 +64,7 @@ export class SnapshotEncoder {
   trailer(): Buffer {
     const bytes = Buffer.alloc(TRAILER_SIZE)
     bytes.writeUInt32BE(TRAILER_MARK)
-    writeSafe(bytes, 4, this.#totalBytes)
+    writeUint64(bytes, 4, this.#totalBytes)
     return this.#closed(bytes)
   }
 
@@ -111,7 +111,7 @@ export function* readSnapshot(
   const header = part(take(4), HEADER_SIZE)
   if (!header.subarray(0, 8).equals(MAGIC))
     throw damaged(path, 0, 'it does not begin with the header of a zktune snapshot')
-  if (readSafe(header, 8) !== slot) throw damaged(path, 8, `it belongs to slot ${readSafe(header, 8)}`)
+  if (readUint64(header, 8) !== slot) throw damaged(path, 8, `it belongs to slot ${readUint64(header, 8)}`)
   let start = take(4)
   for (; start.readUInt32BE(0) !== TRAILER_MARK; start = take(4)) {
     const length = start.readUInt32BE(0)
@@ -121,7 +121,7 @@ export function* readSnapshot(
     yield part(start, length + 8).subarray(4, 4 + length)
   }
   const trailer = part(start, TRAILER_SIZE)
-  if (readSafe(trailer, 4) !== totalBytes) throw damaged(path, source.offset, 'chunks are missing')
+  if (readUint64(trailer, 4) !== totalBytes) throw damaged(path, source.offset, 'chunks are missing')
   if (source.offset !== sizeBytes || source.hasMore)
     throw damaged(path, source.offset, 'there is data after the trailer')
 }
@@ -153,13 +153,4 @@ function damaged(path: string, offset: number, what: string): ZktuneError {
     what: `the snapshot is damaged: ${what}`,
     mend: 'Move the file aside. The server then starts from an older snapshot and the log, or gets a snapshot from the leader.',
   })
-}
-
-function writeSafe(bytes: Buffer, at: number, value: number): void {
-  bytes.writeUInt32BE(Math.floor(value / TWO_32), at)
-  bytes.writeUInt32BE(value >>> 0, at + 4)
-}
-
-function readSafe(bytes: Buffer, at: number): number {
-  return bytes.readUInt32BE(at) * TWO_32 + bytes.readUInt32BE(at + 4)
 }

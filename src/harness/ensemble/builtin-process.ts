@@ -1,12 +1,11 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { closeSync, openSync } from 'node:fs'
 import { getHeapStatistics } from 'node:v8'
-import type { ServerRole, ServerOrder } from '../../engine/process/server-message.ts'
-import type { ProbeKind, ProbeRequest } from '../../engine/process/server-probe.ts'
+import type { ServerRole, ServerOrder, ServerMessage } from '../../engine/process/server-message.ts'
+import type { ProbeKind } from '../../engine/process/server-probe.ts'
 import type { ServerPaths } from './run-folders.ts'
 import { writeServerArguments, type ServerArguments } from '../../engine/process/server-arguments.ts'
 import { ServerChild } from './server-child.ts'
-import { asServerMessage } from '../../engine/process/server-message.ts'
 import { endedEarly, exitText, nodeArguments, notStarted, type ServerProcess, type CpuTime } from './local-process.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 
@@ -38,14 +37,13 @@ export class BuiltinProcess extends ServerChild implements ServerProcess {
     this.#child = child
     this.serving = new Promise((resolve, reject) => {
       let failure: ZktuneError | null = null
-      child.on('message', (value) => {
-        const message = asServerMessage(value)
-        if (message?.kind === 'serving') resolve(message.role)
-        if (message?.kind === 'waiting') onWaiting(message.text)
-        if (message?.kind === 'probed') this.#onProbed(message.value)
-        if (message?.kind === 'cpu')
+      child.on('message', (message: ServerMessage) => {
+        if (message.kind === 'serving') resolve(message.role)
+        if (message.kind === 'waiting') onWaiting(message.text)
+        if (message.kind === 'probed') this.#onProbed(message.value)
+        if (message.kind === 'cpu')
           this.#cpuWaiters.shift()?.({ cpuSeconds: message.cpuMs / 1_000, loopMs: message.loopMs })
-        if (message?.kind === 'failed') {
+        if (message.kind === 'failed') {
           failure = new ZktuneError(message.code, { ...message, where: `server ${paths.id}, ${message.where}` })
         }
       })
@@ -109,7 +107,7 @@ export class BuiltinProcess extends ServerChild implements ServerProcess {
         const mend = 'Read the server log; --keep keeps it.'
         reject(new ZktuneError('ServerFailed', { where: `server ${this.id}`, what, mend }))
       })
-      this.#child.send({ probe: kind } satisfies ProbeRequest)
+      this.#child.send(kind satisfies ServerOrder)
     })
   }
 }

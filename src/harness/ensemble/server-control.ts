@@ -14,7 +14,7 @@ import { askAll } from './local-server.ts'
 import { ProcessPauses } from './process-pauses.ts'
 import { flushSnapshotsOf, footprintOf } from './server-footprint.ts'
 import { pollPauseMs } from './poll-pause.ts'
-import { slowSyncs } from './slow-syncs.ts'
+import { delaySyncs } from './slow-syncs.ts'
 
 const STOP_DEADLINE_MS = 5_000
 const LISTEN_POLL_MS = 5
@@ -98,7 +98,7 @@ export class LocalServerControl implements ServerControl {
   }
 
   async slowDisk(id: number, delayMs: number): Promise<DiskDisturbance> {
-    return await slowSyncs(this.#serverOf(id).process.pid, delayMs)
+    return await delaySyncs(this.#serverOf(id).process.pid, delayMs)
   }
 
   async fillDisk(id: number): Promise<DiskDisturbance> {

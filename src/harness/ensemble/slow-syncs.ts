@@ -12,7 +12,7 @@ const DETACH_DEADLINE_MS = 5_000
  *
  * @throws ZktuneError NotSupported without strace, or without the permission to trace
  */
-export async function slowSyncs(pid: number, delayMs: number): Promise<DiskDisturbance> {
+export async function delaySyncs(pid: number, delayMs: number): Promise<DiskDisturbance> {
   const inject = `inject=${SYNCS}:delay_exit=${Math.round(delayMs * 1_000)}`
   const words = ['-f', '-o', '/dev/null', '-e', `trace=${SYNCS}`, '-e', inject, '-p', String(pid)]
   const strace = spawn('strace', words, { stdio: ['ignore', 'ignore', 'pipe'] })
@@ -40,7 +40,7 @@ export async function requireSlowSyncs(): Promise<void> {
   const child = spawn(process.execPath, ['-e', 'setTimeout(() => {}, 60_000)'], { stdio: 'ignore' })
   child.on('error', () => undefined)
   try {
-    if (child.pid !== undefined) await (await slowSyncs(child.pid, 0)).end()
+    if (child.pid !== undefined) await (await delaySyncs(child.pid, 0)).end()
   } finally {
     child.kill('SIGKILL')
   }

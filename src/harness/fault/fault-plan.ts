@@ -1,7 +1,7 @@
 /** Planned faults: their syntax, and which of them an ensemble allows. */
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
-import { ZktuneError } from '../../base/kernel/errors.ts'
+import { ZktuneError, type ErrorCode } from '../../base/kernel/errors.ts'
 import { durationArgument, parseDurationMs } from '../../base/kernel/quantity.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 
@@ -164,41 +164,24 @@ export function checkFaults(
 ): void {
   for (const fault of faults) {
     const { text, target } = fault
+    const refuse = (code: ErrorCode, what: string, mend: string): never => {
+      throw new ZktuneError(code, { where: `--fault ${text}`, what, mend })
+    }
     if (engine === 'remote') {
-      throw new ZktuneError('NotSupported', {
-        where: `--fault ${text}`,
-        what: 'zktune causes faults only in servers that it has started itself',
-        mend: 'Remove --fault, or use --engine builtin or apache.',
-      })
+      const what = 'zktune causes faults only in servers that it has started itself'
+      refuse('NotSupported', what, 'Remove --fault, or use --engine builtin or apache.')
     }
     if (hosts !== undefined && needsRelays(fault)) {
-      throw new ZktuneError('NotSupported', {
-        where: `--fault ${text}`,
-        what: 'zktune does not disturb the network between hosts, which other programs use too',
-        mend: 'Use pause or kill, or run without --hosts.',
-      })
+      const what = 'zktune does not disturb the network between hosts, which other programs use too'
+      refuse('NotSupported', what, 'Use pause or kill, or run without --hosts.')
     }
     const servers = voters + observers
-    if (target === 'follower' && voters === 1) {
-      throw new ZktuneError('UsageConflict', {
-        where: `--fault ${text}`,
-        what: 'the ensemble has one server, so it has no follower',
-        mend: 'Use at least 3 voters (--profile small-cluster).',
-      })
-    }
-    if (needsRelays(fault) && servers === 1) {
-      throw new ZktuneError('UsageConflict', {
-        where: `--fault ${text}`,
-        what: 'the ensemble has one server, so there is no network between servers',
-        mend: 'Use at least 3 voters (--profile small-cluster).',
-      })
-    }
-    if (typeof target === 'number' && target > servers) {
-      throw new ZktuneError('UsageConflict', {
-        where: `--fault ${text}`,
-        what: `the ensemble has no server ${target}`,
-        mend: `Use a server id from 1 to ${servers}.`,
-      })
-    }
+    const useMore = 'Use at least 3 voters (--profile small-cluster).'
+    if (target === 'follower' && voters === 1)
+      refuse('UsageConflict', 'the ensemble has one server, so it has no follower', useMore)
+    if (needsRelays(fault) && servers === 1)
+      refuse('UsageConflict', 'the ensemble has one server, so there is no network between servers', useMore)
+    if (typeof target === 'number' && target > servers)
+      refuse('UsageConflict', `the ensemble has no server ${target}`, `Use a server id from 1 to ${servers}.`)
   }
 }

@@ -1,5 +1,6 @@
 /** Runs a schedule of faults against a running ensemble. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { pause } from '../../base/io/until-aborted.ts'
 import type { Ensemble, ServerControl } from '../ensemble/ensemble.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { FaultTarget, PlannedFault } from './fault-plan.ts'
@@ -63,7 +64,7 @@ export async function injectFaults(
   const ended = await Promise.allSettled(
     faults.map(async (fault) => {
       try {
-        await pause(startMs + fault.atMs - performance.now(), signal)
+        await wait(startMs + fault.atMs - performance.now(), signal)
         return signal.aborted ? null : await schedule.inject(fault)
       } catch (error) {
         failed.abort()
@@ -125,100 +126,87 @@ class FaultSchedule {
     servers: readonly number[],
     onEnd: () => void,
   ): Promise<number> {
+    const { signal } = this.#options
+    const control = this.#control
+    if (kind === 'kill') return await this.#restart(servers, durationMs, (id) => control.kill(id), onEnd)
+    if (kind === 'restart-rolling') return await this.#restartInTurn(servers, durationMs, onEnd)
+    const elapse = (): Promise<void> => wait(durationMs, signal)
     switch (kind) {
       case 'pause':
-        return await this.#pause(servers, durationMs, onEnd)
-      case 'kill':
-        return await this.#restart(servers, durationMs, (id) => this.#control.kill(id), onEnd)
+        await this.#pause(servers, elapse)
+        break
       case 'partition':
-        return await this.#disturbLinks(servers, Infinity, durationMs, onEnd)
       case 'slow-link':
-        return await this.#disturbLinks(servers, delayMs ?? 0, durationMs, onEnd)
+        await this.#disturbLinks(servers, delayMs ?? Infinity, elapse)
+        break
       case 'slow-disk':
-        return await this.#slowDisks(servers, delayMs ?? 0, durationMs, onEnd)
-      case 'fill-disk':
-        return await this.#fillDisk(servers, durationMs, onEnd)
-      case 'restart-rolling': {
-        let endMs = 0
-        for (const id of servers) {
-          if (this.#options.signal.aborted) break
-          const isLast = id === servers.at(-1)
-          endMs = await this.#restart(
-            [id],
-            durationMs,
-            (each) => this.#control.stop(each),
-            isLast ? onEnd : () => undefined,
-          )
-          // The next server may only stop when this one counts for the quorum again.
-          if (!isLast) await this.#untilCaughtUp([id])
-        }
-        return endMs
+        await this.#slowDisks(servers, delayMs ?? 0, elapse)
+        break
+      case 'fill-disk': {
+        const stopped = await this.#fillDisk(servers, elapse)
+        if (stopped.length > 0) return await this.#restart(stopped, 0, () => Promise.resolve(), onEnd)
       }
-    }
-  }
-
-  async #pause(servers: readonly number[], durationMs: number, onEnd: () => void): Promise<number> {
-    try {
-      await Promise.all(servers.map((id) => this.#control.pause(id)))
-      await pause(durationMs, this.#options.signal)
-    } finally {
-      await Promise.all(servers.map((id) => this.#control.resume(id)))
     }
     onEnd()
     return performance.now()
   }
 
+  async #restartInTurn(servers: readonly number[], durationMs: number, onEnd: () => void): Promise<number> {
+    const stop = (id: number): Promise<void> => this.#control.stop(id)
+    let endMs = 0
+    for (const id of servers) {
+      if (this.#options.signal.aborted) break
+      const isLast = id === servers.at(-1)
+      endMs = await this.#restart([id], durationMs, stop, isLast ? onEnd : () => undefined)
+      // The next server may only stop when this one counts for the quorum again.
+      if (!isLast) await this.#untilCaughtUp([id])
+    }
+    return endMs
+  }
+
+  async #pause(servers: readonly number[], elapse: () => Promise<void>): Promise<void> {
+    try {
+      await Promise.all(servers.map((id) => this.#control.pause(id)))
+      await elapse()
+    } finally {
+      await Promise.all(servers.map((id) => this.#control.resume(id)))
+    }
+  }
+
   /** Disturbs all links of the servers. @param delayMs Infinity: nothing arrives */
-  async #disturbLinks(
-    servers: readonly number[],
-    delayMs: number,
-    durationMs: number,
-    onEnd: () => void,
-  ): Promise<number> {
+  async #disturbLinks(servers: readonly number[], delayMs: number, elapse: () => Promise<void>): Promise<void> {
     const ids = this.#servers
     const pairs = ids.flatMap((one) => ids.filter((other) => other > one).map((other) => [one, other] as const))
     const heals = pairs
       .filter((pair) => pair.some((id) => servers.includes(id)))
       .map(([one, other]) => this.#control.disturbLink(one, other, delayMs))
-    await pause(durationMs, this.#options.signal)
+    await elapse()
     for (const heal of heals) heal()
-    onEnd()
-    return performance.now()
   }
 
-  async #slowDisks(
-    servers: readonly number[],
-    delayMs: number,
-    durationMs: number,
-    onEnd: () => void,
-  ): Promise<number> {
+  async #slowDisks(servers: readonly number[], delayMs: number, elapse: () => Promise<void>): Promise<void> {
     const running = await this.#running(servers)
     const started = await Promise.allSettled(running.map((id) => this.#control.slowDisk(id, delayMs)))
     const slow = started.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []))
-    if (slow.length === running.length) await pause(durationMs, this.#options.signal)
+    if (slow.length === running.length) await elapse()
     await Promise.all(slow.map((each) => each.end()))
     for (const each of started) if (each.status === 'rejected') throw each.reason
-    onEnd()
-    return performance.now()
   }
 
-  async #fillDisk(servers: readonly number[], durationMs: number, onEnd: () => void): Promise<number> {
-    const { signal } = this.#options
+  /** @returns the servers that the full disk has stopped */
+  async #fillDisk(servers: readonly number[], elapse: () => Promise<void>): Promise<readonly number[]> {
     // They share a file system, so one file fills the disk of all.
     const filler = await this.#control.fillDisk(servers[0] ?? 1)
     try {
       for (const id of servers) this.#control.allowExit(id)
-      await pause(durationMs, signal)
+      await elapse()
     } finally {
       await filler.end()
     }
     // A server needs a moment to stop after a failed write.
-    await pause(STOPPING_MS, signal)
+    await pause(STOPPING_MS, this.#options.signal)
     const running = await this.#running(servers)
-    const stopped = servers.filter((id) => !running.includes(id) && !this.#stopped.has(id))
-    if (stopped.length > 0) return await this.#restart(stopped, 0, () => Promise.resolve(), onEnd)
-    onEnd()
-    return performance.now()
+    return servers.filter((id) => !running.includes(id) && !this.#stopped.has(id))
   }
 
   async #running(servers: readonly number[]): Promise<readonly number[]> {
@@ -239,7 +227,7 @@ class FaultSchedule {
     for (const id of servers) this.#stopped.add(id)
     try {
       await Promise.all(servers.map(stop))
-      await pause(durationMs, signal)
+      await wait(durationMs, signal)
       // A server that was paused when it was killed starts unpaused.
       await Promise.all(servers.map((id) => this.#control.resume(id)))
       const endMs = performance.now()
@@ -283,9 +271,9 @@ class FaultSchedule {
   }
 }
 
-/** Resolves after the time, or as soon as the signal aborts. */
-async function pause(ms: number, signal: AbortSignal): Promise<void> {
-  if (ms > 0) await sleep(ms, undefined, { signal }).catch(() => undefined)
+/** No time passes for 0 ms. */
+async function wait(ms: number, signal: AbortSignal): Promise<void> {
+  if (ms > 0) await pause(ms, signal)
 }
 
 function noTarget({ text, target }: PlannedFault, timeoutMs: number): ZktuneError {

@@ -162,12 +162,7 @@ export class KeySet {
     return this.#valueCount++
   }
 
-  /** @param value any non-negative integer; the values are used in rotation */
-  valueAt(value: number): Buffer {
-    return this.#valueOf(value)
-  }
-
-  /** The value for a write of this key. @param value as for `valueAt` */
+  /** The value for a write of this key. @param value any non-negative integer; the values are used in rotation */
   valueFor(key: number, value: number): Buffer {
     return this.#sameSizeValues?.[key] ?? this.#valueOf(value)
   }

@@ -1,6 +1,7 @@
-import { closeSync, openSync, readSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { Adler32 } from './adler32.ts'
 import { longAt, viewOfBytes } from './byte-view.ts'
+import { FileWindow } from './file-window.ts'
 import { compressionOf, contentOf, InvalidContent, looksLoadable } from './snapshot-content.ts'
 import { hasIntactTree, layoutOf, TRAILER_SIZE_MAX, type Trailer } from './snapshot-trailer.ts'
 
@@ -132,18 +133,15 @@ export async function isSealed(path: string): Promise<boolean> {
   return looksLoadable(head, last, 'none')
 }
 
+/** For a file without compression. */
+export function endsWithSeal(path: string): boolean {
+  const { head, tail } = ends(path)
+  return looksLoadable(head, tail, 'none')
+}
+
 function ends(path: string): { readonly sizeBytes: number; readonly head: Buffer; readonly tail: Buffer } {
   const sizeBytes = statSync(path).size
-  const fd = openSync(path, 'r')
-  try {
-    const read = (length: number, position: number): Buffer => {
-      const bytes = Buffer.alloc(length)
-      return bytes.subarray(0, readSync(fd, bytes, 0, length, Math.max(0, position)))
-    }
-    return { sizeBytes, head: read(8, 0), tail: read(5, sizeBytes - 5) }
-  } finally {
-    closeSync(fd)
-  }
+  return { sizeBytes, head: FileWindow.head(path, 8), tail: FileWindow.head(path, 5, Math.max(0, sizeBytes - 5)) }
 }
 
 type Part = 'header' | 'sessions' | 'acls' | 'znodes' | 'trailer'

@@ -1,5 +1,4 @@
 import { basename } from 'node:path'
-import { constants, gunzipSync } from 'node:zlib'
 import { ByteReader, DecodeError } from '../../base/kernel/bytes.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import type { Disk } from '../../base/kernel/ports.ts'
@@ -7,22 +6,16 @@ import { readSnapshot, type SnapshotName } from '../../engine/storage/snapshot-f
 import { chunkRecords } from '../../engine/tree/snapshot/chunk-records.ts'
 import type { OnZnode } from './apache-snapshot.ts'
 import { SNAPSHOT_MAGIC, SNAPSHOT_VERSION, SnapshotTag } from '../../engine/tree/snapshot/snapshot-format.ts'
-import { FileWindow } from './file-window.ts'
-import { compressionIn } from './snapshot-content.ts'
+import { beginningOf } from './snapshot-content.ts'
 
-const HEAD_BYTES = 1024
 /** Behind the magic number, see engine/storage/snapshot-file.ts. */
 const SLOT_AT = 8
 
-export interface BuiltinSnapshot {
+export interface BuiltinSnapshot extends Readonly<BuiltinCounts> {
   readonly name: SnapshotName
   readonly sizeBytes: number
   /** Null: the file is intact. */
   readonly damage: ZktuneError | null
-  /** Null: the header is unreadable. */
-  readonly zxid: number | null
-  readonly znodeCount: number
-  readonly sessionCount: number
 }
 
 /** Reads a whole snapshot of the built-in engine, one chunk at a time. @param onZnode called for each znode except the root */
@@ -46,6 +39,7 @@ export function scanBuiltinSnapshot(
 }
 
 export interface BuiltinCounts {
+  /** Null: the header is unreadable. */
   zxid: number | null
   znodeCount: number
   sessionCount: number
@@ -53,20 +47,9 @@ export interface BuiltinCounts {
 
 /** Reads from the header what the name of a file says, for a file that the user may have renamed. */
 export function builtinNameOf(file: string): SnapshotName {
-  const head = FileWindow.head(file, HEAD_BYTES)
-  const isCompressed = compressionIn(head) === 'gzip'
-  const header = isCompressed ? inflatedHead(head) : head
-  const slot = header.length < SLOT_AT + 8 ? 0 : Number(header.readBigUInt64BE(SLOT_AT))
-  return { name: basename(file), slot, isCompressed }
-}
-
-/** Empty for invalid data, which the reader of the file reports. */
-function inflatedHead(head: Buffer): Buffer {
-  try {
-    return gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH })
-  } catch {
-    return Buffer.alloc(0)
-  }
+  const { compression, content } = beginningOf(file)
+  const slot = content.length < SLOT_AT + 8 ? 0 : Number(content.readBigUInt64BE(SLOT_AT))
+  return { name: basename(file), slot, isCompressed: compression === 'gzip' }
 }
 
 /**

@@ -17,12 +17,12 @@ export class FileWindow {
     this.sizeBytes = fstatSync(this.#fd).size
   }
 
-  /** @returns the first bytes of a file, at most `length` */
-  static head(path: string, length: number): Buffer {
+  /** @returns the first bytes of a file from `offset` on, at most `length` */
+  static head(path: string, length: number, offset = 0): Buffer {
     const fd = openSync(path, 'r')
     try {
       const bytes = Buffer.alloc(length)
-      return bytes.subarray(0, readSync(fd, bytes, 0, length, 0))
+      return bytes.subarray(0, readSync(fd, bytes, 0, length, offset))
     } finally {
       closeSync(fd)
     }

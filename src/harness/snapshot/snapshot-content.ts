@@ -1,9 +1,10 @@
 import { createReadStream } from 'node:fs'
-import { constants, createInflateRaw } from 'node:zlib'
+import { constants, createInflateRaw, gunzipSync } from 'node:zlib'
 import { FileWindow } from './file-window.ts'
 import { snappyBlock } from './snappy.ts'
 
 const CHUNK_BYTES = 1024 * 1024
+const HEAD_BYTES = 4096
 /** Header of snappy-java's streams: magic number, version, lowest compatible version. */
 const SNAPPY_MAGIC = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0])
 const SNAPPY_HEADER_SIZE = 16
@@ -103,4 +104,16 @@ async function* unsnapped(file: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     }
   }
   if (held.length > 0 || !isStarted) throw new InvalidContent('the compressed data ends early', true)
+}
+
+/** The first bytes of a file. `content` is decompressed only for gzip, and empty if that data is invalid. */
+export function beginningOf(file: string): { readonly compression: Compression; readonly content: Buffer } {
+  const head = FileWindow.head(file, HEAD_BYTES)
+  const compression = compressionIn(head)
+  if (compression !== 'gzip') return { compression, content: head }
+  try {
+    return { compression, content: gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }) }
+  } catch {
+    return { compression, content: Buffer.alloc(0) }
+  }
 }

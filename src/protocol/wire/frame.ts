@@ -1,4 +1,4 @@
-import type { ByteWriter } from '../../base/kernel/bytes.ts'
+import { ByteWriter } from '../../base/kernel/bytes.ts'
 
 /** A frame, in both directions: `length: int · payload[length]`. The length excludes its own four bytes. */
 export const FRAME_HEADER_SIZE_BYTES = 4
@@ -11,4 +11,13 @@ export function beginFrame(out: ByteWriter): number {
 /** @param offset from `beginFrame`; `take()` must not be called in between */
 export function endFrame(out: ByteWriter, offset: number): void {
   out.patchInt32(offset, out.size - offset - FRAME_HEADER_SIZE_BYTES)
+}
+
+/** One frame in a buffer of its own, for rare requests. */
+export function frameOf(...parts: readonly ((out: ByteWriter) => unknown)[]): Buffer {
+  const out = new ByteWriter(256)
+  const offset = beginFrame(out)
+  for (const write of parts) write(out)
+  endFrame(out, offset)
+  return Buffer.from(out.take())
 }

@@ -1,24 +1,13 @@
 import { counted, sizeText } from '../../base/text/numbers.ts'
+import type { Found, Leftover } from '../../harness/ensemble/leftovers.ts'
 import { commandAfter, facts, group, line, type Document, type Fact } from '../document/document.ts'
 import { marked } from '../document/text.ts'
 
-interface ShownLeftovers {
-  readonly leftovers: readonly ShownLeftover[]
-  readonly leftAlone: readonly { readonly folder: string; readonly because: string }[]
+interface ShownLeftovers extends Found {
   /** True: nothing was removed. */
   readonly dryRun: boolean
   /** Other machines. */
-  readonly hosts?: readonly (Pick<ShownLeftovers, 'leftovers' | 'leftAlone'> & { readonly host: string })[]
-}
-
-interface ShownLeftover {
-  readonly folder: string
-  readonly startedAt: string
-  readonly pid: number
-  readonly folders: readonly string[]
-  readonly sizeBytes: number
-  readonly servers: readonly number[]
-  readonly isKept: boolean
+  readonly hosts?: readonly (Found & { readonly host: string })[]
 }
 
 const LABEL_WIDTH = 13
@@ -48,7 +37,7 @@ export function cleanDocument(
   )
 }
 
-function leftoverText({ folder, startedAt, pid, folders, sizeBytes, servers, isKept }: ShownLeftover): string {
+function leftoverText({ folder, startedAt, pid, folders, sizeBytes, servers, isKept }: Leftover): string {
   const size = `${sizeText(sizeBytes)} in ${counted(folders.length, 'folder')}`
   const running = servers.length === 0 ? '' : `, running servers: ${servers.join(', ')}`
   const what = isKept ? 'folders kept' : size

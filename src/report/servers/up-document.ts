@@ -1,5 +1,7 @@
 import { commandLine, shellWord } from '../../base/text/command-line.ts'
 import { counted, grouped } from '../../base/text/numbers.ts'
+import type { RunningServer } from '../../harness/ensemble/ensemble.ts'
+import type { EnsembleTls } from '../../harness/ensemble/run-certificates.ts'
 import { ignoredSettings } from '../config/plan-document.ts'
 import {
   commandAfter,
@@ -18,22 +20,10 @@ import {
 import { marked, strong } from '../document/text.ts'
 
 /** A running server. */
-interface ShownServer {
-  readonly id: number
-  /** Name of its host; absent: this machine. */
-  readonly machine?: string
-  readonly pid: number | null
-  readonly role: string
-  readonly clientPort: number
-}
+type ShownServer = Pick<RunningServer, 'id' | 'machine' | 'pid' | 'role' | 'clientPort'>
 
 /** PEM files for TLS clients. */
-export interface ClientFiles {
-  readonly ca: string
-  readonly cert: string | null
-  readonly key: string | null
-  readonly keyStore: string | null
-}
+export type ClientFiles = EnsembleTls['files']
 
 export interface UpFacts {
   /** A connect string. */

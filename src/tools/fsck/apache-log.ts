@@ -240,7 +240,7 @@ class LogScanner {
     if (isValid) {
       this.#recordSize = size
       this.#entryAt = from
-      return readZxid(record, from + ZXID_AT)
+      return longAt(viewOfBytes(record), from + ZXID_AT)
     }
     this.#ending = isClosed ? 'checksum' : 'incomplete'
     return null
@@ -300,7 +300,7 @@ class LogScanner {
       sum.update(bytes, summedTo, end)
       summedTo = end
       if (sum.value === bytes.readUInt32BE(at + 4))
-        return { offset, zxid: readZxid(bytes, from + ZXID_AT), length: end - from }
+        return { offset, zxid: longAt(viewOfBytes(bytes), from + ZXID_AT), length: end - from }
     }
     return null
   }
@@ -343,8 +343,4 @@ export function failedRecord(header: Buffer): Buffer {
   bytes.writeUInt32BE(length, 8)
   bytes[bytes.length - 1] = END_OF_RECORD
   return bytes
-}
-
-function readZxid(bytes: Buffer, at: number): number {
-  return longAt(viewOfBytes(bytes), at)
 }

@@ -1,4 +1,11 @@
-import { isBefore, lacksFix, parseRelease, releaseText, type Release } from '../../config/catalogue/release.ts'
+import {
+  isBefore,
+  lacksFix,
+  parseRelease,
+  releaseText,
+  type Release,
+  versionText,
+} from '../../config/catalogue/release.ts'
 
 /** How the releases differ when they read their data: the first release of each line that has the behaviour. */
 const SINCE = {
@@ -31,10 +38,6 @@ export function does(release: Release, behaviour: keyof typeof SINCE): boolean {
 const FIRSTS: readonly Release[] = [...new Set(['3.5.5', '3.7.0', '3.8.0', '3.10.0', ...Object.values(SINCE).flat()])]
   .flatMap((text) => parseRelease(text) ?? [])
   .sort((one, other) => one.minor - other.minor || (one.patch ?? 0) - (other.patch ?? 0))
-
-export function versionText(release: Release): string {
-  return release.patch === undefined ? releaseText(release) : `${releaseText(release)}.${release.patch}`
-}
 
 /**
  * Groups the releases that may be meant by their result.

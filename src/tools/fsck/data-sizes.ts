@@ -1,16 +1,14 @@
 import { existsSync, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
-import { constants, gunzipSync } from 'node:zlib'
 import { zxidText } from '../../base/kernel/zxid.ts'
 import { snapshotsIn, zxidInName } from './apache-files.ts'
 import { scanSnapshot, type OnZnode, type SnapshotScan } from '../../harness/snapshot/apache-snapshot.ts'
 import { builtinSnapshotsIn } from './builtin-commands.ts'
-import { scanBuiltinSnapshot } from '../../harness/snapshot/builtin-snapshot.ts'
+import { scanBuiltinSnapshot, builtinNameOf } from '../../harness/snapshot/builtin-snapshot.ts'
 import { findData, type DataFolders } from './data-folders.ts'
-import { FileWindow } from '../../harness/snapshot/file-window.ts'
 import { readingFiles } from '../../harness/snapshot/reading-files.ts'
 import { ReadOnlyDisk } from '../../harness/snapshot/read-only-disk.ts'
-import { compressionIn, compressionOf } from '../../harness/snapshot/snapshot-content.ts'
+import { compressionOf, beginningOf } from '../../harness/snapshot/snapshot-content.ts'
 import type { LogScan } from './apache-log.ts'
 import { replayApacheLog } from './sizes/apache-replay.ts'
 import { replayBuiltinLog } from './sizes/builtin-replay.ts'
@@ -21,7 +19,6 @@ import { treeSizesOf, type TreeSizes } from './sizes/tree-sizes.ts'
 /** The least that a znode takes in a snapshot without compression. */
 const ZNODE_BYTES_MIN = 80
 const EXPECTED_ZNODES_MAX = 4_000_000
-const HEAD_BYTES = 4096
 const BUILTIN_SLOT_END = 16
 /** The number of entries follows the key of an ACL. */
 const ACL_LENGTH_AT = 8
@@ -205,21 +202,7 @@ async function readApache(file: string, onZnode: OnZnode): Promise<Read> {
 }
 
 function readBuiltin(file: string, onZnode: OnZnode): Read {
-  const { compression, content } = beginningOf(file)
-  const slot = content.length < BUILTIN_SLOT_END ? 0 : Number(content.readBigUInt64BE(8))
-  const name = { name: basename(file), slot, isCompressed: compression === 'gzip' }
+  const name = builtinNameOf(file)
   const { damage, zxid, sessionCount } = scanBuiltinSnapshot(new ReadOnlyDisk(), dirname(file), name, onZnode)
-  return { damage: damage?.what ?? null, zxid: zxid ?? 0, sessionCount, position: slot, scan: null }
-}
-
-/** `content` is decompressed only for gzip. */
-function beginningOf(file: string): { compression: ReturnType<typeof compressionIn>; content: Buffer } {
-  const head = FileWindow.head(file, HEAD_BYTES)
-  const compression = compressionIn(head)
-  if (compression !== 'gzip') return { compression, content: head }
-  try {
-    return { compression, content: gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }) }
-  } catch {
-    return { compression, content: Buffer.alloc(0) }
-  }
+  return { damage: damage?.what ?? null, zxid: zxid ?? 0, sessionCount, position: name.slot, scan: null }
 }

@@ -1,15 +1,15 @@
+import { readUint64 } from '../../base/kernel/big-endian.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'
 import { BODY_AT, EntryBody, TIME_AT, TYPE_AT } from '../fsck/entry-body.ts'
 import { eventOf, sessionNumber, Transaction, type TransactionKind } from './transaction.ts'
 
-const TWO_32 = 2 ** 32
 const SEQUENCE_DIGITS = 10
 const ZERO = 0x30
 
 /** Reads an entry whose checksum is correct. An entry of an unknown form becomes `other`. */
 export function readApacheEntry(bytes: Buffer, start: number, end: number, into: Transaction): Transaction {
   const session = sessionNumber(bytes.readInt32BE(start), bytes.readInt32BE(start + 4))
-  into.reset(bytes.readUInt32BE(start + TIME_AT) * TWO_32 + bytes.readUInt32BE(start + TIME_AT + 4), session)
+  into.reset(readUint64(bytes, start + TIME_AT), session)
   const body = new EntryBody(bytes, start + BODY_AT, end)
   const type = bytes.readInt32BE(start + TYPE_AT)
   try {

@@ -1,5 +1,5 @@
-import { errnoOf, explainSystemError } from '../../base/io/system-error.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
+import { readingFiles } from '../../harness/snapshot/reading-files.ts'
 import { logsIn, snapshotsIn } from '../fsck/apache-files.ts'
 import { scanLog } from '../fsck/apache-log.ts'
 import { scanSnapshot, type OnZnode } from '../../harness/snapshot/apache-snapshot.ts'
@@ -12,9 +12,9 @@ import { readBuiltinCommand } from './builtin-command.ts'
 import { learnTransaction } from './answer.ts'
 import { KnownTree } from './known-tree.ts'
 import { learnedWorkload, type LearnedWorkload } from './learned-workload.ts'
-import { startTrace, type TraceOptions } from './start-trace.ts'
 import { traceLog } from './trace-log.ts'
-import type { RecordedTrace } from './trace-recorder.ts'
+import type { RecordedTrace, TraceOptions } from './trace-recorder.ts'
+import { TraceRecorder } from './trace-recorder.ts'
 import { Transaction } from './transaction.ts'
 import { TreeShape } from './tree-shape.ts'
 import { RequestStatistics } from './request-statistics.ts'
@@ -63,14 +63,7 @@ export async function learnWorkload(options: LearnOptions): Promise<Learned> {
       'Specify the dataDir of one server. All servers of an ensemble have the same log.',
     )
   }
-  try {
-    return await learnFrom(folders, options)
-  } catch (error) {
-    if (error instanceof ZktuneError || errnoOf(error) === null) throw error
-    const where = error instanceof Error && 'path' in error ? String(error.path) : options.path
-    const { what, mend } = explainSystemError(error)
-    throw new ZktuneError('DiskFailed', { where, what: `cannot read the file: ${what}`, mend, cause: error })
-  }
+  return await readingFiles(options.path, () => learnFrom(folders, options))
 }
 
 async function learnFrom(
@@ -78,7 +71,7 @@ async function learnFrom(
   { readShare, onFile, trace: traceOptions }: LearnOptions,
 ): Promise<Learned> {
   const { format, folder, logFolder } = folders
-  const trace = startTrace(traceOptions)
+  const trace = traceOptions && new TraceRecorder(traceOptions)
   const requests = new RequestStatistics()
   const unread: string[] = []
   const saved = await (format === 'apache' ? readApacheTree : readBuiltinTree)(folder, unread, onFile)
@@ -89,8 +82,7 @@ async function learnFrom(
     requests.add(transaction)
     if (young !== null) learnTransaction(transaction, young)
   }
-  const read = format === 'apache' ? readApacheLogs : readBuiltinLogs
-  const logFileCount = read(logFolder, { transaction, add, unread, onFile })
+  const logFileCount = readLogs(folders, transaction, add, unread, onFile)
   const tree = young?.shape ?? saved
   const workload = learnedWorkload({
     requests,
@@ -112,19 +104,24 @@ async function learnFrom(
   return { source, workload, trace: (await trace?.end(workload)) ?? null }
 }
 
-interface LogListener {
-  readonly transaction: Transaction
-  /** Called when the transaction has been read. */
-  readonly add: () => void
-  readonly unread: string[]
-  readonly onFile: (file: string) => void
-}
-
-/** @returns the number of files */
-type ReadLogs = (folder: string, listener: LogListener) => number
-
-const readApacheLogs: ReadLogs = (folder, { transaction, add, unread, onFile }) => {
-  const files = logsIn(folder)
+/** @param add is called when `transaction` has been read @returns the number of files */
+function readLogs(
+  { format, logFolder }: DataFolders,
+  transaction: Transaction,
+  add: () => void,
+  unread: string[],
+  onFile: (file: string) => void,
+): number {
+  if (format === 'builtin') {
+    onFile(logFolder)
+    const { fileCount, damage } = readBuiltinLog(logFolder, (command) => {
+      readBuiltinCommand(command, transaction)
+      add()
+    })
+    if (damage !== null) unread.push(`${damage.where}: ${damage.what}`)
+    return fileCount
+  }
+  const files = logsIn(logFolder)
   for (const { path, zxid } of files) {
     onFile(path)
     const { ending, endOffset } = scanLog(path, zxid, (bytes, start, end) => {
@@ -137,14 +134,8 @@ const readApacheLogs: ReadLogs = (folder, { transaction, add, unread, onFile }) 
   return files.length
 }
 
-const readBuiltinLogs: ReadLogs = (folder, { transaction, add, unread, onFile }) => {
-  onFile(folder)
-  const { fileCount, damage } = readBuiltinLog(folder, (command) => {
-    readBuiltinCommand(command, transaction)
-    add()
-  })
-  if (damage !== null) unread.push(`${damage.where}: ${damage.what}`)
-  return fileCount
+function addTo(tree: TreeShape): OnZnode {
+  return (bytes, start, end, valueBytes) => tree.add(bytes, start, end, valueBytes)
 }
 
 /** The newest complete snapshot; null when there is none. */
@@ -172,10 +163,6 @@ function readBuiltinTree(folder: string, unread: string[], onFile: (file: string
     unread.push(`${damage.where}: ${damage.what}`)
   }
   return null
-}
-
-function addTo(tree: TreeShape): OnZnode {
-  return (bytes, start, end, valueBytes) => tree.add(bytes, start, end, valueBytes)
 }
 
 function nothingIn(where: string, what: string, mend: string): ZktuneError {

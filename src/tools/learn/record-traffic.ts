@@ -5,8 +5,8 @@ import type { TlsClientOptions, TlsServerOptions } from '../../base/kernel/ports
 import { addedTime } from './added-time.ts'
 import { ForwardingProxy, type Address, type ProxyOptions } from './forwarding-proxy.ts'
 import { learnedWorkload, type LearnedWorkload } from './learned-workload.ts'
-import { startTrace, type TraceOptions } from './start-trace.ts'
-import type { RecordedTrace } from './trace-recorder.ts'
+import type { RecordedTrace, TraceOptions } from './trace-recorder.ts'
+import { TraceRecorder } from './trace-recorder.ts'
 import { TrafficReader } from './traffic-reader.ts'
 import { Traffic } from './traffic.ts'
 
@@ -62,7 +62,7 @@ const DENIED = {
 export async function recordTraffic(options: RecordOptions): Promise<Recorded> {
   const { listen, signal, onListening, onSecond, serverTls, clientTls, onProblem } = options
   const { hosts: servers } = parseConnectString(options.connect)
-  const traffic = new Traffic(startTrace(options.trace))
+  const traffic = new Traffic(options.trace && new TraceRecorder(options.trace))
   let connectionCount = 0
   let unreadableCount = 0
   let wasDenied = false

@@ -1,8 +1,10 @@
+import { readUint64 } from '../../base/kernel/big-endian.ts'
 import { logsIn, snapshotsIn, type ApacheFile } from '../fsck/apache-files.ts'
 import { scanLog } from '../fsck/apache-log.ts'
 import { scanSnapshot, type OnZnode } from '../../harness/snapshot/apache-snapshot.ts'
 import { readBuiltinHistory } from '../fsck/builtin-history.ts'
 import type { DataFolders } from '../fsck/data-folders.ts'
+import { ZXID_AT } from '../fsck/entry-body.ts'
 import { learnResults, learnTransaction } from './answer.ts'
 import { readApacheEntry } from './apache-entry.ts'
 import { readBuiltinCommand } from './builtin-command.ts'
@@ -10,8 +12,6 @@ import { KnownTree } from './known-tree.ts'
 import type { TraceRecorder } from './trace-recorder.ts'
 import { ownerNumber, Transaction } from './transaction.ts'
 
-const ZXID_IN_ENTRY = 12
-const TWO_32 = 2 ** 32
 const OWN_FOLDER = '/zookeeper'
 
 /**
@@ -32,8 +32,7 @@ async function traceApacheLog(folder: string, logFolder: string, trace: TraceRec
   const transaction = new Transaction(true)
   for (const { path, zxid } of logsIn(logFolder)) {
     scanLog(path, zxid, (bytes, from, end) => {
-      const at = from + ZXID_IN_ENTRY
-      if (bytes.readUInt32BE(at) * TWO_32 + bytes.readUInt32BE(at + 4) <= startZxid) return
+      if (readUint64(bytes, from + ZXID_AT) <= startZxid) return
       readApacheEntry(bytes, from, end, transaction)
       if (trace.request(transaction, true) !== null) learnTransaction(transaction, tree)
     })

@@ -6,9 +6,10 @@ import {
   type TracedPart,
   type TracedRequest,
 } from '../../harness/load/trace/trace-format.ts'
-import type { TraceWriter } from '../../harness/load/trace/trace-writer.ts'
+import { TraceWriter } from '../../harness/load/trace/trace-writer.ts'
 import type { LearnedWorkload } from './learned-workload.ts'
 import type { PathNames } from './made-up-names.ts'
+import { madeUpNames } from './made-up-names.ts'
 import type { Transaction, TransactionKind } from './transaction.ts'
 
 /** A slow answer holds back the lines of later requests, which keeps them in order, but not more than these. */
@@ -17,6 +18,13 @@ const WAITING_MAX = 100_000
 const SESSION_KINDS: Readonly<Partial<Record<TransactionKind, TracedKind>>> = {
   'open-session': 'connect',
   'close-session': 'close',
+}
+
+export interface TraceOptions {
+  /** Must not exist. Compressed if its name ends with `.gz`. */
+  readonly file: string
+  /** Writes the paths of znodes as they are. */
+  readonly keepsPaths: boolean
 }
 
 /** A request whose answer may be missing yet. */
@@ -63,12 +71,12 @@ export class TraceRecorder {
   #znodeCount = 0
   #leftOutCount = 0
 
-  /** @param names null: paths are kept */
-  constructor(file: string, writer: TraceWriter, names: PathNames | null) {
+  /** @throws ZktuneError DiskFailed when the file cannot be created */
+  constructor({ file, keepsPaths }: TraceOptions) {
     this.#file = file
-    this.#writer = writer
-    this.#names = names ?? ((path) => path)
-    this.#areKept = names === null
+    this.#writer = TraceWriter.create(file)
+    this.#names = keepsPaths ? (path) => path : madeUpNames()
+    this.#areKept = keepsPaths
   }
 
   /** A znode that exists before the first request. @param owner session of an ephemeral znode; 0: none */

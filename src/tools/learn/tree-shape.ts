@@ -1,8 +1,8 @@
 import { median } from 'simple-statistics'
+import { lastSlash, SLASH } from '../fsck/sizes/znode-table.ts'
 import { SizeCounts } from './size-counts.ts'
 import { hashOf } from './transaction.ts'
 
-const SLASH = 0x2f
 const OWN_FOLDER = Buffer.from('/zookeeper')
 const FOLDERS_MAX = 65_536
 const HASHES = 2 ** 32
@@ -112,12 +112,6 @@ function sumOf(folders: readonly { readonly leaves: number }[]): number {
 
 function placeOf(bytes: Uint8Array, start: number, end: number): number {
   return Math.imul(hashOf(bytes, start, end), SPREAD) >>> 0
-}
-
-function lastSlash(bytes: Uint8Array, start: number, end: number): number {
-  let at = end - 1
-  while (at > start && bytes[at] !== SLASH) at--
-  return at
 }
 
 /** Also counts the root. */

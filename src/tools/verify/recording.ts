@@ -1,6 +1,7 @@
+import { pause } from '../../base/io/until-aborted.ts'
 import { hardwareText } from '../../plan/model/hardware-text.ts'
 import { setMaxListeners } from 'node:events'
-import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
 import { Prng } from '../../base/kernel/prng.ts'
 import { stateText } from '../../plan/model/state-text.ts'
@@ -218,9 +219,4 @@ export class Recording {
       history: { operations, creates, ...state },
     }
   }
-}
-
-/** Resolves after the time, or as soon as the signal aborts. */
-export async function pause(ms: number, signal: AbortSignal): Promise<void> {
-  await sleep(ms, undefined, { signal }).catch(() => undefined)
 }

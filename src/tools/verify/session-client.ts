@@ -1,3 +1,4 @@
+import type { ByteWriter } from '../../base/kernel/bytes.ts'
 import { realClient } from '../../harness/ensemble/remote/real-client.ts'
 import { newRunPassword } from '../../harness/ensemble/run-users.ts'
 import { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
@@ -6,6 +7,7 @@ import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
 import { OPEN_ACL, Permission, type Acl } from '../../protocol/wire/acl.ts'
 import { writeDeleteRequest } from '../../protocol/wire/delete.ts'
 import { OpCode } from '../../protocol/wire/op-code.ts'
+import { writeReconfigRequest } from '../../protocol/wire/reconfig.ts'
 import { WireError } from '../../protocol/wire/wire-error.ts'
 import { ZooKeeperError } from '../../protocol/client/zookeeper-error.ts'
 import type { SaslLogin } from '../../protocol/sasl/digest-client.ts'
@@ -59,14 +61,33 @@ export function aclFor({ digest, sasl, hasOpenAcls = false }: Omit<ClientAccess,
 
 /** Deletes a znode. @returns the zxid of the change, which the client's own method does not tell */
 export function deleteZnode(client: ZooKeeperClient, path: string, version: number): Promise<number> {
+  return send(client, 'delete', path, (out) => writeDeleteRequest(out, { path: client.absolutePath(path), version }))
+}
+
+/** Needs a superuser. @param line the value of `server.ID`; null removes the server */
+export function sendReconfig(client: ZooKeeperClient, id: number, line: string | null): Promise<number> {
+  const request = {
+    joiningServers: line === null ? null : `server.${id}=${line}`,
+    leavingServers: line === null ? String(id) : null,
+    newMembers: null,
+    curConfigId: -1,
+  }
+  return send(client, 'reconfig', '/zookeeper/config', (out) => writeReconfigRequest(out, request))
+}
+
+/** @returns the zxid of the reply */
+function send(
+  client: ZooKeeperClient,
+  operation: keyof typeof OpCode,
+  path: string,
+  writeTo: (out: ByteWriter) => void,
+): Promise<number> {
   return new Promise((resolve, reject) => {
     client.submit({
-      type: OpCode.delete,
-      writeTo: (out) => writeDeleteRequest(out, { path: client.absolutePath(path), version }),
-      onReply: (error, zxid) => {
-        if (error === WireError.ok) resolve(zxid)
-        else reject(new ZooKeeperError(error, 'delete', path))
-      },
+      type: OpCode[operation],
+      writeTo,
+      onReply: (error, zxid) =>
+        error === WireError.ok ? resolve(zxid) : reject(new ZooKeeperError(error, operation, path)),
     })
   })
 }

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { ByteWriter } from '../../../src/base/kernel/bytes.ts'
 import { learnedWorkload } from '../../../src/tools/learn/learned-workload.ts'
 import { workloadProfile } from '../../../src/report/workload/workload-text.ts'
-import { startTrace } from '../../../src/tools/learn/start-trace.ts'
+import { TraceRecorder } from '../../../src/tools/learn/trace-recorder.ts'
 import { Traffic } from '../../../src/tools/learn/traffic.ts'
 import { TrafficReader } from '../../../src/tools/learn/traffic-reader.ts'
 import { OPEN_ACL } from '../../../src/protocol/wire/acl.ts'
@@ -95,7 +95,7 @@ const read =
 
 async function traced(keepsPaths: boolean, talk: (traffic: Traffic) => void): Promise<TraceLine[]> {
   const file = join(folder, `trace-${keepsPaths}`)
-  const traffic = new Traffic(startTrace({ file, keepsPaths }))
+  const traffic = new Traffic(new TraceRecorder({ file, keepsPaths }))
   talk(traffic)
   const { requests, tree } = traffic
   await traffic.trace?.end(learnedWorkload({ requests, tree: tree.shape, readShare: 0, inFlight: 1, watches: null }))

@@ -10,6 +10,7 @@ import { flatMetrics } from './metric.ts'
 import { isReadOnly } from './server-mode.ts'
 import { environment } from './server-environment.ts'
 import { serverMetrics } from './server-metrics.ts'
+import type { ServerStatistics } from './server-statistics.ts'
 import { SERVER_VERSION } from './server-version.ts'
 import { watchedPaths, watchersByPath, watchSummary } from './watched-paths.ts'
 import { leader, votingView, zabState } from './quorum-commands.ts'
@@ -27,7 +28,7 @@ export interface AdminCommand {
  */
 export const ADMIN_COMMANDS: readonly AdminCommand[] = [
   command(['configuration', 'conf', 'config'], configuration),
-  command(['connection_stat_reset', 'crst'], resetConnections),
+  action(['connection_stat_reset', 'crst'], (facts) => facts.resetConnections()),
   command(['connections', 'cons'], (facts) => connections(facts, fullConnection)),
   command(['dirs'], (facts) => ({ datadir_size: facts.dataDirSize, logdir_size: facts.logDirSize })),
   command(['dump'], dump),
@@ -39,12 +40,12 @@ export const ADMIN_COMMANDS: readonly AdminCommand[] = [
   command(['last_snapshot', 'lsnp'], lastSnapshot),
   command(['leader', 'lead'], leader),
   command(['monitor', 'mntr'], monitor),
-  command(['observer_connection_stat_reset', 'orst'], resetObservers),
+  action(['observer_connection_stat_reset', 'orst'], ({ figures }) => figures.resetObservers()),
   command(['observers', 'obsr'], observers),
   anytime(['ruok'], () => ({})),
   command(['server_stats', 'srvr'], serverStats),
   anytime(['set_trace_mask', 'stmk'], setTraceMask),
-  command(['stat_reset', 'srst'], resetStatistics),
+  action(['stat_reset', 'srst'], (facts) => facts.resetStatistics()),
   command(['stats', 'stat'], (facts) => ({ ...serverStats(facts), ...connections(facts, briefConnection) })),
   anytime(['system_properties', 'sysp'], systemProperties),
   command(['voting_view'], votingView),
@@ -58,18 +59,16 @@ function command(names: AdminCommand['names'], run: AdminCommand['run']): AdminC
   return { names, needsService: true, run }
 }
 
+/** A command without fields in its response. */
+function action(names: AdminCommand['names'], act: (facts: AdminFacts) => void): AdminCommand {
+  return command(names, (facts) => {
+    act(facts)
+    return {}
+  })
+}
+
 function anytime(names: AdminCommand['names'], run: AdminCommand['run']): AdminCommand {
   return { names, needsService: false, run }
-}
-
-function resetConnections(facts: AdminFacts): Fields {
-  facts.resetConnections()
-  return {}
-}
-
-function resetStatistics(facts: AdminFacts): Fields {
-  facts.resetStatistics()
-  return {}
 }
 
 function configuration({ settings, snapshotFolder, logFolder }: AdminFacts): Fields {
@@ -148,16 +147,10 @@ function observers(facts: AdminFacts): Fields {
   }
 }
 
-function resetObservers(facts: AdminFacts): Fields {
-  facts.figures.resetObservers()
-  return {}
-}
-
 function serverStats(facts: AdminFacts): Fields {
   const { statistics, figures } = facts
   const { service, pool, count } = facts.sessions
-  const { last, min, max } = statistics.responseSizes
-  const buffers = { last_buffer_size: last, min_buffer_size: min, max_buffer_size: max }
+  const buffers = bufferSizes(statistics.responseSizes)
   const proposals = figures.proposalSizes()
   const metrics = new Map([...flatMetrics(serverMetrics(facts))].map(({ name, value }) => [name, value]))
   return {
@@ -184,17 +177,13 @@ function serverStats(facts: AdminFacts): Fields {
       provider_null: false,
     },
     client_response: buffers,
-    ...(proposals === null
-      ? {}
-      : {
-          proposal_stats: {
-            last_buffer_size: proposals.last,
-            min_buffer_size: proposals.min,
-            max_buffer_size: proposals.max,
-          },
-        }),
+    ...(proposals && { proposal_stats: bufferSizes(proposals) }),
     node_count: service.tree.nodeCount,
   }
+}
+
+function bufferSizes({ last, min, max }: ServerStatistics['responseSizes']): Fields {
+  return { last_buffer_size: last, min_buffer_size: min, max_buffer_size: max }
 }
 
 function setTraceMask(facts: AdminFacts, query: URLSearchParams): CommandResult {

@@ -54,16 +54,11 @@ export interface ReplicationFigures {
   resetObservers(): void
 }
 
-interface AdminFactsOptions {
-  readonly sessions: ClientSessions
-  readonly figures: ReplicationFigures
-  readonly clock: Clock
+interface AdminFactsOptions extends Pick<
+  AdminFacts,
+  'sessions' | 'figures' | 'clock' | 'host' | 'snapshotFolder' | 'logFolder'
+> {
   readonly disk: Pick<Disk, 'list' | 'sizeBytes'>
-  /** Null in the simulator. */
-  readonly host: Host | null
-  /** The folder with the snapshots; `logFolder` has the log. */
-  readonly snapshotFolder: string
-  readonly logFolder: string
   /** Number of TLS handshakes in progress. */
   readonly handshakes: () => number
 }
@@ -75,6 +70,7 @@ export class AdminFacts {
   readonly sessions: ClientSessions
   readonly figures: ReplicationFigures
   readonly clock: Clock
+  /** Null in the simulator. */
   readonly host: Host | null
   readonly #disk: Pick<Disk, 'list' | 'sizeBytes'>
   /** The actual folder with the snapshots; `logFolder` has the log. */

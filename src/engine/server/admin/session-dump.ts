@@ -3,9 +3,6 @@ import type { ClientConnection } from '../clients/client-connection.ts'
 import type { AdminFacts, Expiry } from './admin-facts.ts'
 import { hostText } from './connection-lines.ts'
 
-const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat']
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
-
 /**
  * The four letter word dump: sessions, the ephemeral znodes of each, and this server's connections. A leader or
  * standalone server knows when sessions expire. Other servers list their local sessions first, then the global ones
@@ -77,12 +74,6 @@ function connectionLine({ address, remotePort, hasSession, sessionHigh, sessionL
 
 /** Formats a time like Java's Date, in UTC: `Sun Nov 22 09:59:12 UTC 2026`. */
 function javaDate(wallMs: number): string {
-  const date = new Date(wallMs)
-  const day = `${DAYS[date.getUTCDay()]} ${MONTHS[date.getUTCMonth()]} ${twoDigits(date.getUTCDate())}`
-  const time = [date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(twoDigits).join(':')
-  return `${day} ${time} UTC ${date.getUTCFullYear()}`
-}
-
-function twoDigits(value: number): string {
-  return String(value).padStart(2, '0')
+  const [weekday, day, month, year, time] = new Date(wallMs).toUTCString().split(/,? /)
+  return `${weekday} ${month} ${day} ${time} UTC ${year}`
 }

@@ -31,19 +31,8 @@ export function watchersByPath(facts: AdminFacts): ReadonlyMap<string, readonly 
   return byPath
 }
 
-interface WatchSummary {
-  readonly connections: number
-  readonly paths: number
-  readonly watches: number
-}
-
-export function watchSummary(facts: AdminFacts): WatchSummary {
-  let watches = 0
-  const paths = new Set<string>()
+export function watchSummary(facts: AdminFacts): Readonly<Record<'connections' | 'paths' | 'watches', number>> {
   const byConnection = watchedPaths(facts)
-  for (const watched of byConnection.values()) {
-    watches += watched.size
-    for (const path of watched) paths.add(path)
-  }
-  return { connections: byConnection.size, paths: paths.size, watches }
+  const watched = [...byConnection.values()].flatMap((paths) => [...paths])
+  return { connections: byConnection.size, paths: new Set(watched).size, watches: watched.length }
 }

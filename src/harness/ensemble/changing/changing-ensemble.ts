@@ -26,7 +26,7 @@ import { TestKeys } from './test-keys.ts'
 const STOP_DEADLINE_MS = 5_000
 const PORT_ATTEMPTS = 5
 
-interface ChangingOptions<Setup> {
+export interface ChangingOptions<Setup> {
   /** Gives the tree, the links, the disk and the place of the folders. */
   readonly plan: RunPlan
   /** The servers of the first start, voters first. */

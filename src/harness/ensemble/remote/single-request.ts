@@ -6,7 +6,7 @@ import { ByteReader, ByteWriter, DecodeError } from '../../../base/kernel/bytes.
 import type { TlsClientOptions } from '../../../base/kernel/ports.ts'
 import type { Endpoint } from '../../../protocol/client/connect-string.ts'
 import { PASSWORD_SIZE_BYTES, readConnectResponse, writeConnectRequest } from '../../../protocol/wire/connect.ts'
-import { beginFrame, endFrame, FRAME_HEADER_SIZE_BYTES } from '../../../protocol/wire/frame.ts'
+import { FRAME_HEADER_SIZE_BYTES, frameOf } from '../../../protocol/wire/frame.ts'
 import { writeGetDataRequest } from '../../../protocol/wire/get-data.ts'
 import { OpCode } from '../../../protocol/wire/op-code.ts'
 import { readReplyHeader } from '../../../protocol/wire/reply-header.ts'
@@ -101,12 +101,4 @@ function connectFrame(timeoutMs: number): Buffer {
   return frameOf((out) =>
     writeConnectRequest(out, { protocolVersion: 0, lastZxidSeen: 0, timeoutMs, ...session, readOnly: true }),
   )
-}
-
-function frameOf(...parts: readonly Write[]): Buffer {
-  const out = new ByteWriter(HEAD_SIZE)
-  const offset = beginFrame(out)
-  for (const write of parts) write(out)
-  endFrame(out, offset)
-  return out.take()
 }

@@ -5,7 +5,7 @@ import { InvalidInput } from '../../../base/kernel/problems.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { EndedEarly } from '../../ensemble/local-process.ts'
 import { AGENT_PROTOCOL, type AgentHello, type FromAgent, type SentFailure, type ToAgent } from './agent-message.ts'
-import { AgentService, agentService } from './agent-service.ts'
+import { type AgentService, agentService } from './agent-service.ts'
 
 interface AgentOptions {
   readonly input: Readable

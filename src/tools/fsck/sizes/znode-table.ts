@@ -252,7 +252,7 @@ export class ZnodeTable {
   }
 }
 
-function lastSlash(bytes: Buffer, start: number, end: number): number {
+export function lastSlash(bytes: Uint8Array, start: number, end: number): number {
   let slash = end - 1
   while (slash > start && bytes[slash] !== SLASH) slash--
   return slash

@@ -16,7 +16,7 @@ const OWNER = 'owner'
 const TTL_MS = 24 * 3_600_000
 const READABLE: Acl = { perms: Permission.read, scheme: 'world', id: 'anyone' }
 
-interface RequestContext {
+export interface RequestContext {
   /** Connected to the server under test. */
   readonly client: ZooKeeperClient
   /** A path that no znode has. */

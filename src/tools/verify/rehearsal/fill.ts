@@ -1,7 +1,6 @@
-import { untilAborted } from '../../../base/io/until-aborted.ts'
+import { untilAborted, pause } from '../../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Recorder } from '../recorder.ts'
-import { pause } from '../recording.ts'
 import { openClient, PATIENT_TIMEOUT_MS, type ClientTarget } from '../session-client.ts'
 import { appendEntry, ledgerOf } from '../verify-session.ts'
 import { refuseFullDisk } from './full-disk.ts'

@@ -1,6 +1,6 @@
 import { BackupCheck } from './backup-check.ts'
 import { differencesOf } from './differences.ts'
-import { lastFailure } from './patience.ts'
+import { comesTrue } from './patience.ts'
 import type { CheckName, StepProblem } from './rehearsal.ts'
 import type { Scene } from './scene.ts'
 import type { ServiceCheck } from './service-check.ts'
@@ -58,10 +58,7 @@ export class FinalCheck {
       case 'purge': {
         // Both engines purge at their start. Only Apache logs that (DatadirCleanupManager).
         const isLogged = async (): Promise<boolean> => (await ensemble.logOf(id)).includes('Purge task completed')
-        return (
-          setup.plan.apache === null ||
-          (await lastFailure(patience, async () => ((await isLogged()) ? null : true))) === null
-        )
+        return setup.plan.apache === null || (await comesTrue(patience, isLogged))
       }
       default:
         return false

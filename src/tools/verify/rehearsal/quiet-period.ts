@@ -1,9 +1,9 @@
 /** Under load, every write tells a follower that its leader is alive. Only a quiet ensemble depends on heartbeats. */
+import { pause } from '../../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
-import { pause } from '../recording.ts'
 import { openClient, PATIENT_TIMEOUT_MS, type ClientAccess } from '../session-client.ts'
 import { settingsOf } from '../../../plan/model/plan-settings.ts'
 

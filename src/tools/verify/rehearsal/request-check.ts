@@ -1,16 +1,15 @@
 import { randomBytes } from 'node:crypto'
-import { untilAborted } from '../../../base/io/until-aborted.ts'
+import { untilAborted, pause } from '../../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
-import type { RunPlan } from '../../../plan/model/plan.ts'
 import { adminPathOf } from '../../../harness/ensemble/closed-copy.ts'
 import { askServer } from '../../../harness/ensemble/four-letter-word.ts'
 import type { ZooKeeperClient } from '../../../protocol/client/zookeeper-client.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
-import { pause } from '../recording.ts'
 import { openClient, PATIENT_TIMEOUT_MS } from '../session-client.ts'
-import { EXAMPLES, REQUESTS_ROOT, WrongAnswer } from './client-requests.ts'
+import { EXAMPLES, REQUESTS_ROOT, WrongAnswer, type RequestContext } from './client-requests.ts'
 import { CLIENT_REQUESTS, REQUEST_NAMES, type ClientRequestName, type RequestName } from './request-names.ts'
+import type { Scene } from './scene.ts'
 import type { TestClients } from './test-clients.ts'
 import type { TestEnsemble } from './test-servers.ts'
 import { settingsOf } from '../../../plan/model/plan-settings.ts'
@@ -43,12 +42,12 @@ export class RequestCheck {
   readonly #working = new Map<number, readonly RequestName[]>()
   #pathCount = 0
 
-  /** @param plan of the old deployment */
-  constructor(ensemble: TestEnsemble, plan: RunPlan, clients: TestClients, signal: AbortSignal) {
+  constructor({ ensemble, change, clients, patience }: Scene) {
+    const { plan } = change.before
     const limitBytes = settingsOf(plan).number('jute.maxbuffer') || defaultNumber('jute.maxbuffer')
     this.#ensemble = ensemble
     this.#clients = clients
-    this.#signal = signal
+    this.#signal = patience.signal
     this.#largeValue = randomBytes(Math.max(0, Math.min(LARGE_VALUE_MAX_BYTES, limitBytes - REQUEST_OVERHEAD_BYTES)))
     this.#adminPath = `${adminPathOf(plan.settings, ensemble.digest)}/ruok`
   }
@@ -178,7 +177,4 @@ export class RequestCheck {
   }
 }
 
-interface Sessions {
-  readonly client: ZooKeeperClient
-  readonly openMoving: () => ZooKeeperClient
-}
+type Sessions = Pick<RequestContext, 'client' | 'openMoving'>

@@ -31,7 +31,3 @@ export function withReason(
   const reason = reasonInLog(shown.replaceAll(`${ensemble.folder}/`, ''), warning)
   return reason === null ? what : `${what}; its log says "${reason}"`
 }
-
-export function serversText(ids: readonly number[]): string {
-  return `${ids.length === 1 ? 'server' : 'servers'} ${ids.join(', ')}`
-}

@@ -1,16 +1,18 @@
+import { serversText } from '../../../advice/rollout/ensemble.ts'
+import { memoryBytesOf } from '../../../base/io/process-totals.ts'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { sizeText } from '../../../base/text/numbers.ts'
 import type { Stage } from '../../../advice/rollout/change-plan.ts'
 import { caughtUpMs, progressOf } from '../../../harness/fault/server-progress.ts'
 import { isAcknowledgedWrite } from '../audit/recorded-operation.ts'
 import { memoryLimitBytes } from './deployment-facts.ts'
-import { ASK_TIMEOUT_MS, lastFailure } from './patience.ts'
+import { lastFailure, whenBusy, comesTrue } from './patience.ts'
 import { firstDropped, hasSameTiming, quietMs } from './quiet-period.ts'
 import type { StepProblem } from './rehearsal.ts'
 import { RequestCheck } from './request-check.ts'
-import { serversText, withReason, type Scene } from './scene.ts'
+import { withReason, type Scene } from './scene.ts'
 import { oldServer } from './script.ts'
-import { anonymousMemoryBytes, hasTighterMemory } from './server-memory.ts'
+import { hasTighterMemory } from './server-memory.ts'
 import { SessionCheck } from './session-check.ts'
 import { StateCheck } from './state-check.ts'
 
@@ -24,21 +26,18 @@ export class ServiceCheck {
   readonly #scene: Scene
 
   constructor(scene: Scene) {
-    const { ensemble, change, clients, patience } = scene
     this.#scene = scene
-    this.requests = new RequestCheck(ensemble, change.before.plan, clients, patience.signal)
-    this.sessions = new SessionCheck(clients, patience)
-    this.state = new StateCheck(ensemble, change, patience)
+    this.requests = new RequestCheck(scene)
+    this.sessions = new SessionCheck(scene)
+    this.state = new StateCheck(scene)
   }
 
   /** One server leads, and these have its writes. */
   async notCaughtUp(ids: readonly number[]): Promise<StepProblem | null> {
     const { ensemble, patience } = this.#scene
-    const patient = { ask: (word: string) => ensemble.ask(word, ASK_TIMEOUT_MS) }
-    const isLate = await lastFailure(patience, async (limit) =>
-      (await caughtUpMs(patient, ids, limit)) === null ? true : null,
-    )
-    if (isLate === null) return null
+    const isCaughtUp = async (limit: AbortSignal): Promise<boolean> =>
+      (await caughtUpMs(whenBusy(ensemble), ids, limit)) !== null
+    if (await comesTrue(patience, isCaughtUp)) return null
     const leaders = (await progressOf(ensemble)).filter(({ role }) => role === 'leader' || role === 'standalone')
     if (leaders.length > 1)
       return { kind: 'lost-data', what: `${serversText(leaders.map(({ id }) => id))} lead separate ensembles` }
@@ -56,17 +55,16 @@ export class ServiceCheck {
     } = this.#scene
     const earlier = recorder.operations.length
     const sinceMs = recorder.nowMs()
-    const hasWritten = (): boolean =>
-      recorder.operations.slice(earlier).some((each) => each.startMs >= sinceMs && isAcknowledgedWrite(each))
-    return (await lastFailure(patience, () => (hasWritten() ? null : true))) === null
+    return await comesTrue(patience, () =>
+      recorder.operations.slice(earlier).some((each) => each.startMs >= sinceMs && isAcknowledgedWrite(each)),
+    )
   }
 
   /** Every kind of request, the state and the memory of each server that has got clients since its start. */
   async problemOfNewServers(): Promise<StepProblem | null> {
     for (const id of this.#scene.clients.reachable().keys()) {
       if (!this.unchecked.delete(id)) continue
-      const problem =
-        (await this.state.afterRestart(id)) ?? (await this.#lostRequests(id)) ?? (await this.#overMemoryLimit(id))
+      const problem = (await this.state.afterRestart(id)) ?? (await this.#lostRequests(id)) ?? this.#overMemoryLimit(id)
       if (problem !== null) return problem
     }
     return null
@@ -130,11 +128,11 @@ export class ServiceCheck {
     return { kind: 'lost-requests', what, losses: lost.map(({ name }) => name) }
   }
 
-  async #overMemoryLimit(id: number): Promise<StepProblem | null> {
+  #overMemoryLimit(id: number): StepProblem | null {
     const { setup, process: server } = this.#scene.ensemble.serverOf(id)
     if (!hasTighterMemory(oldServer(this.#scene.change.script, id).view, setup.view)) return null
     const limitBytes = memoryLimitBytes(setup.view) ?? Infinity
-    const usedBytes = await anonymousMemoryBytes(server.pid)
+    const usedBytes = memoryBytesOf(server.pid, 'RssAnon')
     if (usedBytes === null || usedBytes <= limitBytes) return null
     const what = `server ${id} used ${sizeText(usedBytes)} of memory, and its limit of ${sizeText(limitBytes)} would kill it`
     return { kind: 'over-memory-limit', what }

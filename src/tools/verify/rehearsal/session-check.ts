@@ -6,6 +6,7 @@ import { ROOT } from '../verify-session.ts'
 import { REQUESTS_ROOT } from './client-requests.ts'
 import { lastFailure, nullIfExpected, type Patience } from './patience.ts'
 import type { StepProblem } from './rehearsal.ts'
+import type { Scene } from './scene.ts'
 import type { TestClients } from './test-clients.ts'
 
 const CLOSE = { deadlineMs: 2_000 }
@@ -17,7 +18,7 @@ export class SessionCheck {
   /** It owns an ephemeral znode, as the holder of a lock does. Null: the next check opens it. */
   #old: { readonly client: ZooKeeperClient; readonly path: string } | null = null
 
-  constructor(clients: TestClients, patience: Patience) {
+  constructor({ clients, patience }: Scene) {
     this.#clients = clients
     this.#patience = patience
   }
@@ -109,16 +110,11 @@ export function failureOfSession(
 }
 
 async function failureOf(work: Promise<unknown>, limit: AbortSignal): Promise<string | null> {
+  const outcome = work.then(() => 'done')
   try {
-    return (await untilAborted(
-      work.then(() => true),
-      limit,
-    )) === null
-      ? 'no answer'
-      : null
+    return (await untilAborted(outcome, limit)) === 'done' ? null : 'no answer'
   } catch (error) {
-    return error instanceof ZooKeeperError
-      ? `${error.operation}: ${error.codeName}`
-      : (nullIfExpected(error) ?? 'no answer')
+    if (error instanceof ZooKeeperError) return `${error.operation}: ${error.codeName}`
+    return nullIfExpected(error) ?? 'no answer'
   }
 }

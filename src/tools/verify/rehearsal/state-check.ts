@@ -1,5 +1,5 @@
 /** The checks for test servers that hold the data, the sessions and the watches of production. */
-import { untilAborted } from '../../../base/io/until-aborted.ts'
+import { untilAborted, pause } from '../../../base/io/until-aborted.ts'
 import { grouped, sizeText } from '../../../base/text/numbers.ts'
 import { clientCount } from '../../../config/production/derived-figures.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
@@ -7,10 +7,10 @@ import { heapFor, isHeapTooSmall } from '../../../advice/sizing/memory.ts'
 import { allServing } from '../../../harness/ensemble/all-serving.ts'
 import { fieldsIn } from '../../../harness/ensemble/answers/answer-fields.ts'
 import { listeningMs } from '../../../harness/ensemble/server-control.ts'
-import { pause } from '../recording.ts'
 import { ASK_TIMEOUT_MS, nullIfExpected, type Patience } from './patience.ts'
 import type { PlannedChange } from './planned-change.ts'
 import type { StepProblem } from './rehearsal.ts'
+import type { Scene } from './scene.ts'
 import { oldServer } from './script.ts'
 import { limitMs } from './setting-evidence.ts'
 import { NOTHING_SHOWN, type ShownState } from './shown-state.ts'
@@ -28,7 +28,7 @@ export class StateCheck {
   readonly #plan: RunPlan
   readonly #patience: Patience
 
-  constructor(ensemble: TestEnsemble, change: PlannedChange, patience: Patience) {
+  constructor({ ensemble, change, patience }: Scene) {
     this.#ensemble = ensemble
     this.#change = change
     this.#plan = change.before.plan

@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { connect, createServer, type Socket } from 'node:net'
+import { delaySyncs } from '../../../../src/harness/ensemble/slow-syncs.ts'
 import { SECURITY_TROUBLES } from './security-troubles.ts'
 import { sleep, type TroubledEnsemble, type Setup } from './troubled-ensemble.ts'
 
@@ -58,7 +59,7 @@ async function manyChildren(
 async function slowSyncs(ensemble: TroubledEnsemble, ids: readonly number[], ms: number): Promise<void> {
   const client = await ensemble.client(ids[0])
   await client.create('/first')
-  const slowed = await Promise.all(ids.map((id) => slowSyncs(ensemble.pid(id), ms)))
+  const slowed = await Promise.all(ids.map((id) => delaySyncs(ensemble.pid(id), ms)))
   await client.create('/second').catch(ignore)
   await ensemble.until('a slow sync', () => ids.every((id) => ensemble.log(id).includes('fsync-ing')))
   await Promise.all(slowed.map((each) => each.end()))

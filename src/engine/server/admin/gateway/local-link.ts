@@ -1,8 +1,8 @@
-import { ByteReader, ByteWriter } from '../../../../base/kernel/bytes.ts'
+import { ByteReader, type ByteWriter } from '../../../../base/kernel/bytes.ts'
 import type { Clock, Connection } from '../../../../base/kernel/ports.ts'
 import { readConnectResponse, writeConnectRequest, type ConnectResponse } from '../../../../protocol/wire/connect.ts'
 import { FrameReader, type FrameSink } from '../../../../protocol/wire/frame-reader.ts'
-import { beginFrame, endFrame } from '../../../../protocol/wire/frame.ts'
+import { frameOf } from '../../../../protocol/wire/frame.ts'
 import { OpCode } from '../../../../protocol/wire/op-code.ts'
 import { readReplyHeader } from '../../../../protocol/wire/reply-header.ts'
 import { WireError } from '../../../../protocol/wire/wire-error.ts'
@@ -45,19 +45,17 @@ export class LocalLink implements PipeClient, FrameSink {
     this.#onConnected = onConnected
     this.#pipe = new LocalPipe(clock, this)
     accept(this.#pipe)
-    const out = new ByteWriter(64)
-    const frame = beginFrame(out)
-    writeConnectRequest(out, {
+    const { high: sessionHigh, low: sessionLow, password, timeoutMs } = session
+    const request = {
       protocolVersion: 0,
       lastZxidSeen: 0,
-      timeoutMs: session.timeoutMs,
-      sessionHigh: session.high,
-      sessionLow: session.low,
-      password: session.password,
+      timeoutMs,
+      sessionHigh,
+      sessionLow,
+      password,
       readOnly: false,
-    })
-    endFrame(out, frame)
-    this.#pipe.send(Buffer.from(out.take()))
+    }
+    this.#pipe.send(frameOf((out) => writeConnectRequest(out, request)))
   }
 
   get isOpen(): boolean {
@@ -108,11 +106,6 @@ export class LocalLink implements PipeClient, FrameSink {
   }
 
   #send(xid: number, type: number, write: (out: ByteWriter) => void): void {
-    const out = new ByteWriter(256)
-    const frame = beginFrame(out)
-    out.int32(xid).int32(type)
-    write(out)
-    endFrame(out, frame)
-    this.#pipe.send(Buffer.from(out.take()))
+    this.#pipe.send(frameOf((out) => out.int32(xid).int32(type), write))
   }
 }

@@ -11,26 +11,21 @@ export class RestError extends Error {
   }
 }
 
+const ANSWERS = new Map<number, readonly [RestError['status'], text: string]>([
+  [WireError.authFailed, [401, 'not authorized']],
+  [WireError.badArguments, [400, 'bad arguments']],
+  [WireError.invalidACL, [400, 'invalid acl']],
+  [WireError.badVersion, [412, 'bad version']],
+  [WireError.nodeExists, [409, 'already exists']],
+  [WireError.noNode, [404, 'not found']],
+  [WireError.notEmpty, [409, 'not empty']],
+])
+
 /** Maps a ZooKeeper error to HTTP as Apache's gateway does. */
 export function restErrorOf(error: number, path: string): RestError {
-  switch (error) {
-    case WireError.authFailed:
-      return new RestError(401, `${path} not authorized`)
-    case WireError.badArguments:
-      return new RestError(400, `${path} bad arguments`)
-    case WireError.invalidACL:
-      return new RestError(400, `${path} invalid acl`)
-    case WireError.badVersion:
-      return new RestError(412, `${path} bad version`)
-    case WireError.nodeExists:
-      return new RestError(409, `${path} already exists`)
-    case WireError.noNode:
-      return new RestError(404, `${path} not found`)
-    case WireError.notEmpty:
-      return new RestError(409, `${path} not empty`)
-    default:
-      return new RestError(502, `Error processing request for ${path} : ${keeperText(error, path)}`)
-  }
+  const known = ANSWERS.get(error)
+  if (known !== undefined) return new RestError(known[0], `${path} ${known[1]}`)
+  return new RestError(502, `Error processing request for ${path} : ${keeperText(error, path)}`)
 }
 
 /** The message of Java's KeeperException: `KeeperErrorCode = NoAuth for /a`. */

@@ -1,6 +1,5 @@
-import { untilAborted } from '../../../../base/io/until-aborted.ts'
+import { untilAborted, pause } from '../../../../base/io/until-aborted.ts'
 import type { ZooKeeperClient } from '../../../../protocol/client/zookeeper-client.ts'
-import { pause } from '../../recording.ts'
 import { nullIfExpected } from '../patience.ts'
 
 const PAUSE_MS = 20

@@ -3,13 +3,13 @@ import { connect, type Socket } from 'node:net'
 import { nodeTls } from '../../../../base/io/node-tls.ts'
 import { RealNetwork } from '../../../../base/io/real-network.ts'
 import { tlsConnectOptions } from '../../../../base/io/tls-context.ts'
+import { pause } from '../../../../base/io/until-aborted.ts'
 import type { Connection, Network } from '../../../../base/kernel/ports.ts'
 import { MIB } from '../../../../base/kernel/units.ts'
 import type { ServerView } from '../../../../config/deployment/server-view.ts'
 import type { ZooKeeperClient } from '../../../../protocol/client/zookeeper-client.ts'
-import { pause } from '../../recording.ts'
 import { allows } from '../differences.ts'
-import { lastFailure, nullIfExpected } from '../patience.ts'
+import { nullIfExpected, comesTrue } from '../patience.ts'
 import { FAILURE_ROOT, type FailingEnsemble } from './failing-ensemble.ts'
 import type { ClientFindings } from './failure-result.ts'
 
@@ -45,7 +45,7 @@ export async function reconnectStorm(ensemble: FailingEnsemble): Promise<ClientF
   await Promise.all(clients.map((client) => client.connected().catch(nullIfExpected)))
   const waitMs = performance.now() - startMs
   await ensemble.clientOf(servingIds[0] ?? 0).create(parent)
-  await lastFailure({ ...ensemble.patience, timeoutMs: NOTIFICATION_TIMEOUT_MS }, () => (silent > 0 ? true : null))
+  await comesTrue({ ...ensemble.patience, timeoutMs: NOTIFICATION_TIMEOUT_MS }, () => silent <= 0)
   return { waitMs, expiredSessions: clients.filter(({ state }) => state === 'expired').length, lostWatches: silent }
 }
 

@@ -1,23 +1,22 @@
 /** The servers of one side of a change, on which failures are caused and observed. */
 import { randomBytes } from 'node:crypto'
-import { untilAborted } from '../../../../base/io/until-aborted.ts'
+import { untilAborted, pause } from '../../../../base/io/until-aborted.ts'
 import { MIB } from '../../../../base/kernel/units.ts'
 import { isSilentLeader } from '../../../../harness/ensemble/apache/silent-leader.ts'
-import { ChangingEnsemble } from '../../../../harness/ensemble/changing/changing-ensemble.ts'
 import { ProcessPauses } from '../../../../harness/ensemble/process-pauses.ts'
 import { caughtUpMs, progressOf } from '../../../../harness/fault/server-progress.ts'
 import { openStandingSessions } from '../../../../harness/measure/generators/standing-sessions.ts'
 import { hasSilentLeader } from '../../../../plan/model/plan-traits.ts'
 import type { ClientOptions } from '../../../../protocol/client/client-options.ts'
 import type { ZooKeeperClient } from '../../../../protocol/client/zookeeper-client.ts'
-import { pause } from '../../recording.ts'
 import { openClient, type ClientTarget } from '../../session-client.ts'
-import { ASK_TIMEOUT_MS, lastFailure, nullIfExpected, type Patience } from '../patience.ts'
+import { nullIfExpected, type Patience, whenBusy, comesTrue } from '../patience.ts'
 import type { PlannedChange } from '../planned-change.ts'
 import { checkOf } from '../script.ts'
 import { failureOfSession } from '../session-check.ts'
 import { limitMs } from '../setting-evidence.ts'
-import { TestClients } from '../test-clients.ts'
+import type { SideServers } from '../side-servers.ts'
+import { startSide } from '../side-servers.ts'
 import type { TestEnsemble, TestServer } from '../test-servers.ts'
 import { withSettings } from '../test-setup.ts'
 import { Bystander } from './bystander.ts'
@@ -46,7 +45,7 @@ export class FailingEnsemble implements AsyncDisposable {
   bystanders: readonly Bystander[] = []
   /** The writes in the current log. */
   loggedWrites = 0
-  readonly #targets = new Map<number, ClientTarget>()
+  readonly #targets: SideServers['targets']
   /** The version of the last acknowledged write, by path. */
   readonly #acknowledged = new Map<string, number>()
   readonly #clients: ZooKeeperClient[] = []
@@ -56,10 +55,16 @@ export class FailingEnsemble implements AsyncDisposable {
   /** The leader, if it accepts no clients. */
   #silentId: number | null = null
 
-  private constructor(servers: TestEnsemble, load: FailureLoad, signal: AbortSignal, endedIds: readonly number[]) {
+  private constructor(
+    { servers, targets }: SideServers,
+    load: FailureLoad,
+    signal: AbortSignal,
+    endedIds: readonly number[],
+  ) {
     const initLimitMs = limitMs('initLimit', servers.serverOf(servers.ids[0] ?? 0).setup.view) || 0
     const waitMs = Math.min(RECOVERY.mostMs, Math.max(RECOVERY.leastMs, 2 * initLimitMs))
     this.servers = servers
+    this.#targets = targets
     this.load = load
     this.patience = { timeoutMs: Math.round(waitMs + RECOVERY.bootTimes * servers.bootMs), signal }
     this.endedIds = endedIds
@@ -74,19 +79,12 @@ export class FailingEnsemble implements AsyncDisposable {
     const first = setups.map((setup) => withExitOnFullHeap(hasLongLog ? withLateSnapshots(setup) : setup))
     const ended = new AbortController()
     const endedIds: number[] = []
-    const servers = await ChangingEnsemble.open({
-      plan: first[0]?.plan ?? change.before.plan,
-      first,
-      later: [],
-      startsQuickly: false,
-      keep: false,
-      signal,
-      onServerExit: (id) => {
-        endedIds.push(id)
-        ended.abort()
-      },
-    })
-    const ensemble = new FailingEnsemble(servers, load, AbortSignal.any([signal, ended.signal]), endedIds)
+    const onServerExit = (id: number): void => {
+      endedIds.push(id)
+      ended.abort()
+    }
+    const side = await startSide(change, first, { startsQuickly: false, signal, onServerExit })
+    const ensemble = new FailingEnsemble(side, load, AbortSignal.any([signal, ended.signal]), endedIds)
     if (limitsCpu(change)) ensemble.#cpuLimits = new CpuLimits()
     try {
       await ensemble.#connect(change, first)
@@ -105,7 +103,7 @@ export class FailingEnsemble implements AsyncDisposable {
   /** A single server is its own leader and follower. */
   async roles(): Promise<{ readonly leader: number; readonly follower: number }> {
     await this.recovered()
-    const all = await progressOf({ ask: (word) => this.servers.ask(word, ASK_TIMEOUT_MS) })
+    const all = await progressOf(whenBusy(this.servers))
     const leader = all.find(({ role }) => role === 'leader' || role === 'standalone')?.id
     if (leader === undefined) throw new NotRecovered()
     const { voters } = checkOf(this.servers.ids.map((id) => this.setupOf(id)))
@@ -183,12 +181,6 @@ export class FailingEnsemble implements AsyncDisposable {
     await this.#limitCpu(id)
   }
 
-  async crash(id: number): Promise<void> {
-    const stopped = this.servers.stop([id])
-    this.servers.serverOf(id).process.killNow()
-    await stopped
-  }
-
   /** Starts a stopped server, and waits until it has caught up. */
   async restart(id: number): Promise<void> {
     this.patience.signal.throwIfAborted()
@@ -199,13 +191,12 @@ export class FailingEnsemble implements AsyncDisposable {
 
   /** @throws NotRecovered unless all running servers serve, and have all writes */
   async recovered(): Promise<void> {
-    const patient = { ask: (word: string) => this.servers.ask(word, ASK_TIMEOUT_MS) }
     const isSilent = this.servers.ids.some((id) => hasSilentLeader(this.setupOf(id).plan))
-    const isLate = await lastFailure(this.patience, async (limit) => {
-      const progress = isSilent ? this.#findSilentLeader() : caughtUpMs(patient, this.servers.ids, limit)
-      return (await untilAborted(progress, limit)) === null ? true : null
+    const hasRecovered = await comesTrue(this.patience, async (limit) => {
+      const progress = isSilent ? this.#findSilentLeader() : caughtUpMs(whenBusy(this.servers), this.servers.ids, limit)
+      return (await untilAborted(progress, limit)) !== null
     })
-    if (isLate !== null) throw new NotRecovered()
+    if (!hasRecovered) throw new NotRecovered()
   }
 
   /** @throws NotRecovered unless each bystander gets an answer */
@@ -213,8 +204,8 @@ export class FailingEnsemble implements AsyncDisposable {
     // An answer can already be on its way.
     await pause(ANSWER_MS, this.patience.signal)
     const sinceMs = performance.now()
-    const isWaiting = (): true | null => (this.bystanders.every((each) => each.wasServedSince(sinceMs)) ? null : true)
-    if ((await lastFailure(this.patience, isWaiting)) !== null) throw new NotRecovered()
+    const areServed = (): boolean => this.bystanders.every((each) => each.wasServedSince(sinceMs))
+    if (!(await comesTrue(this.patience, areServed))) throw new NotRecovered()
   }
 
   /** The most acknowledged writes that one server lacks. */
@@ -263,7 +254,7 @@ export class FailingEnsemble implements AsyncDisposable {
 
   /** Such a leader of Apache ZooKeeper reports neither its role nor its progress. @returns its id; null unless all others follow it */
   async #findSilentLeader(): Promise<number | null> {
-    const all = await progressOf({ ask: (word) => this.servers.ask(word, ASK_TIMEOUT_MS) })
+    const all = await progressOf(whenBusy(this.servers))
     const [leader, other] = all.filter(({ role }) => role === 'leader' || role === 'down')
     if (leader === undefined || other !== undefined) return null
     if (leader.role === 'down' && !(await isSilentLeader(this.servers.serverOf(leader.id).paths))) return null
@@ -273,11 +264,9 @@ export class FailingEnsemble implements AsyncDisposable {
 
   async #connect(change: PlannedChange, setups: readonly TestServer[]): Promise<void> {
     const { signal } = this.patience
-    const clients = new TestClients(this.servers, change)
-    for (const setup of setups) this.#targets.set(setup.id, await clients.fullTarget(setup, false))
     // All servers have just served. If the leader is still unknown, the first failure reports that.
     if (setups.some(({ plan }) => hasSilentLeader(plan)))
-      await lastFailure(this.patience, async () => ((await this.#findSilentLeader()) === null ? true : null))
+      await comesTrue(this.patience, async () => (await this.#findSilentLeader()) !== null)
     const { hosts, access } = this.targetOf(this.servingIds[0] ?? 0)
     const paths = [FAILURE_ROOT, ...Array.from({ length: WRITTEN_ZNODES }, (_, index) => writtenPath(index))]
     await failureOfSession({ hosts, access }, this.patience, async (client) => {

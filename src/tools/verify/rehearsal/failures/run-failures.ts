@@ -1,13 +1,11 @@
 /** Causes failures on the servers of one side of a change. */
-import { untilAborted } from '../../../../base/io/until-aborted.ts'
-import { ZktuneError } from '../../../../base/kernel/errors.ts'
+import { serversText } from '../../../../advice/rollout/ensemble.ts'
+import { untilAborted, pause } from '../../../../base/io/until-aborted.ts'
 import { durationText } from '../../../../base/kernel/duration-text.ts'
 import { FAILURES, type ScriptedFailure } from '../../../../config/catalogue/failures.ts'
-import { ZooKeeperError } from '../../../../protocol/client/zookeeper-error.ts'
-import { pause } from '../../recording.ts'
 import { refuseFullDisk } from '../full-disk.ts'
+import { requestTrouble } from '../patience.ts'
 import type { PlannedChange } from '../planned-change.ts'
-import { serversText } from '../scene.ts'
 import { checkOf } from '../script.ts'
 import type { TestServer } from '../test-servers.ts'
 import {
@@ -120,9 +118,7 @@ async function outcomeOf(ensemble: FailingEnsemble, cause: Cause, hasFollower: b
 
 function troubleText(error: unknown, timeoutMs: number): string {
   if (error instanceof NotRecovered) return `not all servers served again within ${durationText(timeoutMs, 2)}`
-  if (error instanceof ZooKeeperError) return `a request failed (${error.operation}: ${error.codeName})`
-  if (error instanceof ZktuneError) return error.what
-  throw error
+  return requestTrouble(error)
 }
 
 async function endText({ servers, endedIds }: FailingEnsemble): Promise<string> {

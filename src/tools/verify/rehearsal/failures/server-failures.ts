@@ -1,6 +1,6 @@
 /** The failures of a server. Each function causes one, and returns when the server is back. */
+import { pause } from '../../../../base/io/until-aborted.ts'
 import { MIB } from '../../../../base/kernel/units.ts'
-import { pause } from '../../recording.ts'
 import type { FailingEnsemble } from './failing-ensemble.ts'
 
 /** More than a leader keeps in memory by default, so it reads its log. */
@@ -33,7 +33,7 @@ export async function leaderCrash(ensemble: FailingEnsemble): Promise<void> {
   await ensemble.fillLog(leader, ensemble.longestLogOf(leader).whole)
   await ensemble.recovered()
   await ensemble.observe(leader)
-  await ensemble.crash(leader)
+  await ensemble.servers.crash([leader])
   await ensemble.restart(leader)
 }
 

@@ -1,7 +1,8 @@
 import { ZktuneError } from '../../../../base/kernel/errors.ts'
 import { ZooKeeperError } from '../../../../protocol/client/zookeeper-error.ts'
 import { WireError } from '../../../../protocol/wire/wire-error.ts'
-import { lastFailure, type Patience } from '../patience.ts'
+import type { Patience } from '../patience.ts'
+import { comesTrue } from '../patience.ts'
 import { Breakdown } from './search-ensemble.ts'
 
 const PASSING_ERRORS: readonly number[] = [WireError.connectionLoss, WireError.sessionMoved, WireError.throttledOp]
@@ -26,18 +27,18 @@ export async function answered<Answer>(
 ): Promise<Answer | null> {
   let answer: Answer | null = null
   let isRepeated = false
-  const failure = await lastFailure(patience, async () => {
+  const isAnswered = await comesTrue(patience, async () => {
     try {
       answer = await request()
-      return null
+      return true
     } catch (error) {
-      if (error instanceof ZooKeeperError && isRepeated && error.code === doneError) return null
+      if (error instanceof ZooKeeperError && isRepeated && error.code === doneError) return true
       if (!isPassing(error) && !(survivesExpiry && hasExpired(error))) throw error
       isRepeated = true
-      return true
+      return false
     }
   })
-  if (failure !== null) throw new Breakdown('a client got no answer')
+  if (!isAnswered) throw new Breakdown('a client got no answer')
   return answer
 }
 

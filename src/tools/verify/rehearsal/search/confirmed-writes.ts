@@ -1,7 +1,7 @@
 /** The writes that the ensemble has confirmed, and the check that every server has them. */
+import { serversText } from '../../../../advice/rollout/ensemble.ts'
 import { counted } from '../../../../base/text/numbers.ts'
 import { treeDifferences, type FinalTrees } from '../../audit/final-tree.ts'
-import { serversText } from '../scene.ts'
 import type { Loss } from './search-result.ts'
 
 export class ConfirmedWrites {

@@ -1,14 +1,15 @@
 /** The servers of a search, with scaled thresholds. Each sequence starts them with empty disks. */
 import { electionCountIn } from '../../../../harness/ensemble/apache/apache-log.ts'
-import { ChangingEnsemble } from '../../../../harness/ensemble/changing/changing-ensemble.ts'
 import { LOOPBACK } from '../../../../harness/ensemble/server-config.ts'
 import { caughtUpMs, progressOf } from '../../../../harness/fault/server-progress.ts'
 import type { ServerAddress } from '../../read-trees.ts'
 import type { ClientTarget } from '../../session-client.ts'
-import { ASK_TIMEOUT_MS, lastFailure, type Patience } from '../patience.ts'
+import type { Patience } from '../patience.ts'
+import { whenBusy, comesTrue } from '../patience.ts'
 import type { PlannedChange } from '../planned-change.ts'
 import { checkOf } from '../script.ts'
-import { TestClients } from '../test-clients.ts'
+import type { SideServers } from '../side-servers.ts'
+import { startSide } from '../side-servers.ts'
 import type { TestEnsemble, TestServer } from '../test-servers.ts'
 import type { Shape } from './drawn-steps.ts'
 import { scaledServer } from './scaled-limits.ts'
@@ -39,11 +40,15 @@ export class SearchEnsemble implements AsyncDisposable {
   patience: Patience
   /** The server that has ended by itself; null: none. */
   endedId: number | null = null
-  readonly #targets = new Map<number, ClientTarget>()
+  /** The addresses of all servers, also of those that are away. */
+  readonly target: ClientTarget
   #ended = new AbortController()
   #isUsed = false
 
-  private constructor(servers: TestEnsemble, setups: readonly TestServer[], signal: AbortSignal) {
+  private constructor({ servers, targets }: SideServers, setups: readonly TestServer[], signal: AbortSignal) {
+    const [first] = targets.values()
+    if (first === undefined) throw new TypeError('an ensemble has at least one server')
+    this.target = { hosts: [...targets.values()].map(({ hosts }) => hosts).join(','), access: first.access }
     this.servers = servers
     this.setups = setups
     this.patience = { timeoutMs: Math.round(RECOVERY.leastMs + RECOVERY.bootTimes * servers.bootMs), signal }
@@ -53,28 +58,18 @@ export class SearchEnsemble implements AsyncDisposable {
   static async open(change: PlannedChange, given: readonly TestServer[], signal: AbortSignal): Promise<SearchEnsemble> {
     const first = given.map(scaledServer)
     let ensemble: SearchEnsemble | null = null
-    const servers = await ChangingEnsemble.open({
-      plan: first[0]?.plan ?? change.before.plan,
+    const onServerExit = (id: number): void => {
+      if (ensemble !== null) ensemble.#noteEnd(id)
+    }
+    ensemble = new SearchEnsemble(
+      await startSide(change, first, { startsQuickly: true, signal, onServerExit }),
       first,
-      later: [],
-      startsQuickly: true,
-      keep: false,
       signal,
-      onServerExit: (id) => {
-        if (ensemble !== null) ensemble.#noteEnd(id)
-      },
-    })
-    ensemble = new SearchEnsemble(servers, first, signal)
-    return ensemble.#withTargets(new TestClients(servers, change))
+    )
+    return ensemble
   }
 
   /** The addresses of all servers, also of those that are away. */
-  get target(): ClientTarget {
-    const targets = [...this.#targets.values()]
-    const [first] = targets
-    if (first === undefined) throw new TypeError('an ensemble has at least one server')
-    return { hosts: targets.map(({ hosts }) => hosts).join(','), access: first.access }
-  }
 
   /** Only running servers have one. */
   get addresses(): readonly ServerAddress[] {
@@ -99,25 +94,23 @@ export class SearchEnsemble implements AsyncDisposable {
   /** Waits until all running servers serve and have applied the latest write. @returns the id of the leader @throws Breakdown */
   async leader(): Promise<number> {
     const { servers } = this
-    const control = { ask: (word: string) => servers.ask(word, ASK_TIMEOUT_MS) }
+    const control = whenBusy(servers)
     const firstCounts = new Map<number, number>()
     let leader = 0
-    const isLate = await lastFailure(this.patience, async (limit) => {
+    const hasLeader = await comesTrue(this.patience, async (limit) => {
       const soon = AbortSignal.any([limit, AbortSignal.timeout(LOG_CHECK_MS)])
       const isCaughtUp = (await caughtUpMs(control, servers.ids, soon, POLL_MS)) !== null
       if (!isCaughtUp) await this.#refuseEndlessJoins(firstCounts)
       const found = (await progressOf(control)).find(({ role }) => role === 'leader' || role === 'standalone')
       leader = found?.id ?? 0
-      return isCaughtUp && found !== undefined ? null : true
+      return isCaughtUp && found !== undefined
     })
-    if (isLate !== null) throw new Breakdown('not all running servers served again')
+    if (!hasLeader) throw new Breakdown('not all running servers served again')
     return leader
   }
 
-  async end(ids: readonly number[], ending: Ending): Promise<void> {
-    const stopped = this.servers.stop(ids)
-    if (ending === 'crash') for (const id of ids) this.servers.serverOf(id).process.killNow()
-    await stopped
+  end(ids: readonly number[], ending: Ending): Promise<void> {
+    return ending === 'crash' ? this.servers.crash(ids) : this.servers.stop(ids)
   }
 
   async start(id: number, hasEmptyDisk = false): Promise<void> {
@@ -144,15 +137,5 @@ export class SearchEnsemble implements AsyncDisposable {
   #noteEnd(id: number): void {
     this.endedId ??= id
     this.#ended.abort()
-  }
-
-  async #withTargets(clients: TestClients): Promise<SearchEnsemble> {
-    try {
-      for (const setup of this.setups) this.#targets.set(setup.id, await clients.fullTarget(setup, false))
-      return this
-    } catch (error) {
-      await this[Symbol.asyncDispose]()
-      throw error
-    }
   }
 }

@@ -1,10 +1,9 @@
 /** Runs one sequence on empty servers, and checks the trees and the watches after each step. */
 import { untilAborted } from '../../../../base/io/until-aborted.ts'
-import { ZktuneError } from '../../../../base/kernel/errors.ts'
 import { Prng } from '../../../../base/kernel/prng.ts'
-import { ZooKeeperError } from '../../../../protocol/client/zookeeper-error.ts'
 import { readTrees } from '../../read-trees.ts'
 import { refuseFullDisk } from '../full-disk.ts'
+import { requestTrouble } from '../patience.ts'
 import { answered } from './answered.ts'
 import { Breakdown, type SearchEnsemble } from './search-ensemble.ts'
 import type { Loss } from './search-result.ts'
@@ -86,9 +85,5 @@ async function lossInTrees(ensemble: SearchEnsemble, writer: Writer): Promise<Lo
 }
 
 function breakdownOf(error: unknown): Loss {
-  if (error instanceof Breakdown) return { kind: 'breakdown', what: error.message }
-  if (error instanceof ZooKeeperError)
-    return { kind: 'breakdown', what: `a request failed (${error.operation}: ${error.codeName})` }
-  if (error instanceof ZktuneError) return { kind: 'breakdown', what: error.what }
-  throw error
+  return { kind: 'breakdown', what: error instanceof Breakdown ? error.message : requestTrouble(error) }
 }
