@@ -82,3 +82,10 @@ export class ZktuneError extends Error {
 
 /** A connection was opened, but its TLS handshake failed. */
 export class TlsFailure extends ZktuneError {}
+
+/** The fields of an error that another process needs. Any other error than a ZktuneError is a bug in `where`. */
+export function sentFacts(error: unknown, where: string): Pick<ZktuneError, 'code' | 'where' | 'what' | 'mend'> {
+  if (error instanceof ZktuneError) return { code: error.code, where: error.where, what: error.what, mend: error.mend }
+  const what = error instanceof Error ? (error.stack ?? error.message) : String(error)
+  return { code: 'ServerFailed', where, what, mend: 'Report this bug in zktune.' }
+}

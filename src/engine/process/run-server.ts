@@ -1,16 +1,19 @@
 import { performance } from 'node:perf_hooks'
+import { tellParent } from '../../base/io/parent-channel.ts'
 import { removeOrphanedNow } from './orphaned-folders.ts'
 import type { ServerMessage, ServerRole, ServerOrder } from './server-message.ts'
 import { liveHeapBytes } from './server-probe.ts'
 import { endWithParent } from '../../base/io/parent-watch.ts'
 import { errnoOf, explainSystemError } from '../../base/io/system-error.ts'
-import { ZktuneError } from '../../base/kernel/errors.ts'
+import { ZktuneError, sentFacts } from '../../base/kernel/errors.ts'
 
 const STOP_DEADLINE_MS = 4_000
 /** Time for an orderly stop after the parent has ended. */
 const ORPHAN_GRACE_MS = STOP_DEADLINE_MS + 2_000
 /** The thread that watches the parent starts late, so that it does not delay the start of the server. */
 const WATCH_AFTER_MS = 2_000
+
+const sendToParent: (message: ServerMessage) => Promise<void> = tellParent
 
 /** A server that runs in this process. */
 export interface RunnableServer {
@@ -76,8 +79,7 @@ export async function runServer(options: RunServerOptions): Promise<void> {
     if (ended.kind === 'orphaned') removeOrphanedNow(options.orphanRemoves)
   } catch (error) {
     const known = error instanceof ZktuneError ? error : unexpected(error)
-    const { code, where, what, mend } = known
-    await sendToParent({ kind: 'failed', code, where, what, mend })
+    await sendToParent({ kind: 'failed', ...sentFacts(known, 'server') })
     throw known
   }
 }
@@ -126,20 +128,7 @@ function unexpected(error: unknown): ZktuneError {
     const where = error instanceof Error && 'path' in error ? String(error.path) : 'server'
     return new ZktuneError('DiskFailed', { where, what, mend, cause: error })
   }
-  return new ZktuneError('ServerFailed', {
-    where: 'server',
-    what: error instanceof Error ? (error.stack ?? error.message) : String(error),
-    mend: 'Report this bug in zktune.',
-    cause: error,
-  })
-}
-
-/** Resolves when the message has been sent, or immediately without a parent. */
-function sendToParent(message: ServerMessage): Promise<void> {
-  return new Promise((resolve) => {
-    if (process.send === undefined || !process.connected) resolve()
-    else process.send(message, undefined, undefined, () => resolve())
-  })
+  return new ZktuneError('ServerFailed', { ...sentFacts(error, 'server'), cause: error })
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '../../base/kernel/errors.ts'
+import type { sentFacts } from '../../base/kernel/errors.ts'
 import type { ProbeKind } from './server-probe.ts'
 
 export type ServerRole = 'leader' | 'follower' | 'observer' | 'standalone' | 'read-only' | 'down'
@@ -26,14 +26,8 @@ export type ServerMessage =
       readonly cpuMs: number
       readonly loopMs: number
     }
-  | {
-      /** Why the process is about to exit with code 1 or 2. */
-      readonly kind: 'failed'
-      readonly code: ErrorCode
-      readonly where: string
-      readonly what: string
-      readonly mend: string
-    }
+  /** Why the process is about to exit with code 1 or 2. */
+  | ({ readonly kind: 'failed' } & ReturnType<typeof sentFacts>)
 
 /** Messages of the parent. `stop` is for Windows, where a signal kills at once. */
 export type ServerOrder = 'stop' | 'purge' | 'tell-cpu' | ProbeKind

@@ -4,7 +4,7 @@ import { LinkDirection } from './link-direction.ts'
 import { PreciseTimers } from '../../base/io/precise-timers.ts'
 import { Prng } from '../../base/kernel/prng.ts'
 import type { PlannedLink } from '../../plan/model/plan.ts'
-import { RelayTls } from './relay-tls.ts'
+import { type RelayTls, relayTls } from './relay-tls.ts'
 import { RelayedLink } from './relayed-link.ts'
 import type { PeerStores } from './run-certificates.ts'
 import type { ServerPorts } from './server-config.ts'
@@ -50,7 +50,7 @@ export class LinkRelays {
   #isClosed = false
 
   private constructor({ seed, peerStores = null, connectTimeoutMs = CONNECT_TIMEOUT_MS }: RelayOptions) {
-    this.#tls = peerStores === null ? null : new RelayTls(peerStores)
+    this.#tls = peerStores && relayTls(peerStores)
     this.#prng = new Prng(seed)
     this.#connectTimeoutMs = connectTimeoutMs
   }
@@ -126,7 +126,7 @@ export class LinkRelays {
       const onConnected = (far: Socket): void => {
         const greeting = greetingOf()
         if (greeting === null || this.#tls === null) return join(near, far, greeting)
-        this.#tls.secure(near, far, (secureNear, secureFar) => join(secureNear, secureFar, greeting))
+        this.#tls(near, far, (secureNear, secureFar) => join(secureNear, secureFar, greeting))
       }
       const dial = (): void => {
         if (link.isCut) this.#later(RETRY_MS, dial)

@@ -11,25 +11,21 @@ type OnSecured = (near: TLSSocket, far: TLSSocket) => void
  * TLS on both sides of a relay, with the certificate of the servers. The relay needs it to rewrite the first message of
  * an election connection (`ElectionGreeting`).
  */
-export class RelayTls {
-  /** Each contains a key with its certificate, or the CA certificate. */
-  readonly #options: { readonly key: string; readonly cert: string; readonly ca: string }
+export type RelayTls = (near: Socket, far: Socket, onSecured: OnSecured) => void
 
-  constructor({ keyStore, trustStore }: PeerStores) {
-    const identity = readFileSync(keyStore, 'utf8')
-    this.#options = { key: identity, cert: identity, ca: readFileSync(trustStore, 'utf8') }
-  }
-
-  /** @param near from the server that connects @param far to the other one. If a handshake fails, both are closed */
-  secure(near: Socket, far: Socket, onSecured: OnSecured): void {
+/** `near` comes from the server that connects, and `far` goes to the other one. If a handshake fails, both are closed. */
+export function relayTls({ keyStore, trustStore }: PeerStores): RelayTls {
+  const identity = readFileSync(keyStore, 'utf8')
+  const options = { key: identity, cert: identity, ca: readFileSync(trustStore, 'utf8') }
+  return (near, far, onSecured) => {
     const close = (): void => {
       near.destroy()
       far.destroy()
     }
     near.once('close', close)
-    const secureFar = nodeTls().connect({ ...this.#options, socket: far }, () => {
+    const secureFar = nodeTls().connect({ ...options, socket: far }, () => {
       const server = nodeTls().createServer(
-        { ...this.#options, requestCert: true, rejectUnauthorized: true },
+        { ...options, requestCert: true, rejectUnauthorized: true },
         (secureNear) => {
           near.off('close', close) // data may still be on its way
           secureNear.on('error', close)

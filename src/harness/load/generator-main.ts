@@ -2,10 +2,11 @@
  * Process of a load generator. It receives tasks from its parent over the IPC channel, sends back results, and ends
  * with its parent. It ignores the signals that reach a whole process group, because the parent handles them.
  */
-import { ZktuneError } from '../../base/kernel/errors.ts'
+import { tellParent } from '../../base/io/parent-channel.ts'
 import { endWithParent } from '../../base/io/parent-watch.ts'
 import { RealEntropy } from '../../base/io/real-entropy.ts'
 import { RealNetwork } from '../../base/io/real-network.ts'
+import { sentFacts } from '../../base/kernel/errors.ts'
 import { ClientLoadSession, type ClientLoadSessionOptions } from './client-load-session.ts'
 import { LoadGenerator, type Generator, type GeneratorWorld } from './generate.ts'
 import type { FromGenerator, GeneratorTask, ToGenerator } from './generator-message.ts'
@@ -35,7 +36,7 @@ if (!process.connected) process.exit(0)
 endWithParent(ORPHAN_GRACE_MS)
 process.on('message', (message: ToGenerator) => {
   carryOut(message).catch((error: unknown) => {
-    sendToParent(failed(error))
+    sendToParent({ kind: 'failed', ...sentFacts(error, 'load generator') })
     return end()
   })
 })
@@ -152,24 +153,7 @@ async function end(): Promise<void> {
 }
 
 function sendToParent(message: FromGenerator): void {
-  lastSent = new Promise((resolve) => {
-    if (process.send === undefined || !process.connected) resolve()
-    else process.send(message, undefined, undefined, () => resolve())
-  })
-}
-
-function failed(error: unknown): FromGenerator {
-  if (error instanceof ZktuneError) {
-    const { code, where, what, mend } = error
-    return { kind: 'failed', code, where, what, mend }
-  }
-  return {
-    kind: 'failed',
-    code: 'ServerFailed',
-    where: 'load generator',
-    what: error instanceof Error ? (error.stack ?? error.message) : String(error),
-    mend: 'Report this bug in zktune.',
-  }
+  lastSent = tellParent(message)
 }
 
 function rotated<T>(items: readonly T[], by: number): T[] {

@@ -63,14 +63,7 @@ export function answerOf(text: string): ServerAnswer {
   return answer
 }
 
-/** Reads a text that can have the answers of several servers, or of several times. */
-export function answersIn(text: string): readonly ServerAnswer[] {
-  const reader = new AnswerReader(() => true)
-  reader.read(text, 0)
-  return reader.end()
-}
-
-/** `answersIn` for a long text. An answer can span any number of pieces. */
+/** Reads the answers of several servers, or of several times. An answer can span any number of pieces of the text. */
 export class AnswerReader {
   readonly #all: OpenAnswer[] = []
   readonly #open = new Map<string, OpenAnswer>()

@@ -1,8 +1,8 @@
 import type { Readable, Writable } from 'node:stream'
+import { sentFacts } from '../../../base/kernel/errors.ts'
 import { concealing } from '../../../base/kernel/secret.ts'
 import { readLines, writeMessage } from '../../../base/io/message-lines.ts'
 import { InvalidInput } from '../../../base/kernel/problems.ts'
-import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { EndedEarly } from '../../ensemble/local-process.ts'
 import { AGENT_PROTOCOL, type AgentHello, type FromAgent, type SentFailure, type ToAgent } from './agent-message.ts'
 import { type AgentService, agentService } from './agent-service.ts'
@@ -81,11 +81,8 @@ function requestIn(line: string, { answers }: AgentService): ToAgent | null {
 }
 
 function failuresOf(error: unknown): readonly SentFailure[] {
-  if (error instanceof ZktuneError) {
-    const problems = error instanceof InvalidInput ? error.problems : [error]
-    const ending = error instanceof EndedEarly && { ended: { server: error.server, exit: error.exit } }
-    return problems.map(({ code, where, what, mend }) => ({ code, where, what, mend, ...ending }))
-  }
-  const what = error instanceof Error ? (error.stack ?? error.message) : String(error)
-  return [{ code: 'ServerFailed', where: 'zktune agent', what, mend: 'Report this bug in zktune.' }]
+  if (error instanceof InvalidInput)
+    return error.problems.map(({ code, where, what, mend }) => ({ code, where, what, mend }))
+  const ending = error instanceof EndedEarly && { ended: { server: error.server, exit: error.exit } }
+  return [{ ...sentFacts(error, 'zktune agent'), ...ending }]
 }

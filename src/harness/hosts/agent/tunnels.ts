@@ -1,5 +1,5 @@
 import { RealNetwork } from '../../../base/io/real-network.ts'
-import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { ZktuneError, sentFacts } from '../../../base/kernel/errors.ts'
 import type { Connection, ConnectTo } from '../../../base/kernel/ports.ts'
 import type { AgentEvent, Tunnelled } from './agent-message.ts'
 
@@ -24,7 +24,7 @@ export class Tunnels {
           onDrain: () => undefined,
           onClose: (error) => {
             this.#connections.delete(connection)
-            const why = error instanceof ZktuneError ? factsOf(error) : null
+            const why = error instanceof ZktuneError ? sentFacts(error, 'tunnel') : null
             this.#emit({ kind: 'closed', connection, why })
           },
         }
@@ -49,8 +49,4 @@ export class Tunnels {
   closeAll(): void {
     for (const each of this.#connections.values()) each.destroy()
   }
-}
-
-function factsOf({ code, where, what, mend }: ZktuneError): Pick<ZktuneError, 'code' | 'where' | 'what' | 'mend'> {
-  return { code, where, what, mend }
 }

@@ -1,6 +1,7 @@
 import { Deferred } from './deferred.ts'
 import { RecipeError, RecipeErrorCode } from './recipe-error.ts'
 import type { Recipe, RecipeClient, RecipeSession, RecipeWorld } from './recipe.ts'
+import { partiesOf } from './recipe.ts'
 
 /**
  * A barrier that opens when all participants have entered. Before a round, all but one are waiting. The round lasts
@@ -21,9 +22,7 @@ export class BarrierRecipe implements Recipe {
   constructor(world: RecipeWorld, parties: number) {
     this.#world = world
     this.#folder = `${world.root}/${world.name}`
-    this.#parties = Array.from({ length: parties }, (_, index) => {
-      return world.sessions[index % world.sessions.length] as RecipeSession
-    })
+    this.#parties = partiesOf(world, parties)
   }
 
   async prepare(): Promise<void> {

@@ -1,6 +1,7 @@
 import { RecipeErrorCode } from './recipe-error.ts'
 import type { Recipe, RecipeSession, RecipeWorld } from './recipe.ts'
 import { LockQueue, type LockQueueEntry } from './lock-queue.ts'
+import { partiesOf } from './recipe.ts'
 
 interface Contender {
   readonly session: RecipeSession
@@ -22,9 +23,7 @@ export class LockRecipe implements Recipe {
 
   constructor(world: RecipeWorld, parties: number) {
     this.#queue = new LockQueue(world, RecipeErrorCode.twoHolders)
-    this.#sessions = Array.from({ length: parties }, (_, index) => {
-      return world.sessions[index % world.sessions.length] as RecipeSession
-    })
+    this.#sessions = partiesOf(world, parties)
   }
 
   async prepare(): Promise<void> {

@@ -3,6 +3,7 @@ import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { Deferred } from './deferred.ts'
 import { RecipeError, RecipeErrorCode } from './recipe-error.ts'
 import type { Recipe, RecipeClient, RecipeSession, RecipeWorld } from './recipe.ts'
+import { partiesOf } from './recipe.ts'
 
 /** Time limit for a consumer to take an item. After it, the producer checks whether the item still exists. */
 const TAKEN_MAX_MS = 8_000
@@ -30,9 +31,7 @@ export class WorkQueue {
   constructor(world: RecipeWorld, consumerCount: number) {
     this.#world = world
     this.#folder = `${world.root}/${world.name}`
-    this.#consumers = Array.from({ length: consumerCount }, (_, index) => {
-      return world.sessions[index % world.sessions.length] as RecipeSession
-    })
+    this.#consumers = partiesOf(world, consumerCount)
   }
 
   /** Creates the folder and starts the consumers on the first call. */
@@ -150,30 +149,14 @@ export class WorkQueue {
 }
 
 /** A round lasts from adding an item until a consumer has taken it. */
-export class QueueRecipe implements Recipe {
-  readonly #queue: WorkQueue
-  readonly #world: RecipeWorld
-
-  constructor(queue: WorkQueue, world: RecipeWorld) {
-    this.#queue = queue
-    this.#world = world
-  }
-
-  prepare(): Promise<void> {
-    return this.#queue.open()
-  }
-
-  async play(): Promise<void> {
-    const [producer] = this.#world.sessions
-    if (producer !== undefined) await this.#queue.put(producer.client)
-  }
-
-  restore(): Promise<void> {
-    return Promise.resolve()
-  }
-
-  close(): Promise<void> {
-    return Promise.resolve()
+export function queueRecipe(queue: WorkQueue, { sessions: [producer] }: RecipeWorld): Recipe {
+  return {
+    prepare: () => queue.open(),
+    async play() {
+      if (producer !== undefined) await queue.put(producer.client)
+    },
+    restore: () => Promise.resolve(),
+    close: () => Promise.resolve(),
   }
 }
 

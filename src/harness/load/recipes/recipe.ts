@@ -52,3 +52,8 @@ export interface Recipe {
   /** Releases resources without waiting for replies, and closes the recipe's own sessions. Never rejects. */
   close(): Promise<void>
 }
+
+/** The sessions of the generator in turn, so several parties can share one. */
+export function partiesOf({ sessions }: RecipeWorld, count: number): readonly RecipeSession[] {
+  return Array.from({ length: count }, (_, index) => sessions[index % sessions.length] as RecipeSession)
+}

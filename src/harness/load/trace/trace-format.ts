@@ -20,23 +20,7 @@ export const TRACE_LIMITS = {
 } as const
 
 /** The operations that a trace can repeat. The names are those of workloads. */
-export type TracedKind = Extract<
-  OperationKind,
-  | 'get'
-  | 'exists'
-  | 'children'
-  | 'sync'
-  | 'set'
-  | 'create'
-  | 'ephemeral'
-  | 'sequential'
-  | 'delete'
-  | 'multi'
-  | 'connect'
-  | 'close'
->
-
-export const TRACED_KINDS: readonly TracedKind[] = [
+export const TRACED_KINDS = [
   'get',
   'exists',
   'children',
@@ -49,7 +33,9 @@ export const TRACED_KINDS: readonly TracedKind[] = [
   'multi',
   'connect',
   'close',
-]
+] as const satisfies readonly OperationKind[]
+
+export type TracedKind = (typeof TRACED_KINDS)[number]
 
 /** The first line. It is written last, so an interrupted recording has zeros. */
 export interface TraceHeader {

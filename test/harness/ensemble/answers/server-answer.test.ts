@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { answerOf, answersIn } from '../../../../src/harness/ensemble/answers/server-answer.ts'
+import { answerOf, type ServerAnswer, AnswerReader } from '../../../../src/harness/ensemble/answers/server-answer.ts'
 
 const countersOf = (text: string): Record<string, number> =>
   Object.fromEntries([...answerOf(text).counters].map(([name, value]) => [name, Number(value)]))
@@ -96,3 +96,9 @@ test('keeps the JAAS file among the properties of a server', () => {
   )
   expect(properties.get('java.security.auth.login.config')).toBe('/etc/jaas.conf')
 })
+
+function answersIn(text: string): readonly ServerAnswer[] {
+  const reader = new AnswerReader(() => true)
+  reader.read(text, 0)
+  return reader.end()
+}
