@@ -10,8 +10,8 @@ import { canBeHost } from '../../config/zoocfg/host-name.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { CertsFlags } from '../../library/call/options.ts'
+import { printResult } from '../shell/print-result.ts'
 import type { Shell } from '../shell/shell.ts'
-import { terminalText } from '../../report/document/terminal.ts'
 
 const PORT = '2281'
 
@@ -32,11 +32,8 @@ export async function certs(given: string, flags: CertsFlags, shell: Shell): Pro
   const validUntil = made.validUntil.toISOString()
   const servers = made.servers.map((server) => ({ ...server, settings: settingsOf(server.keyStore, made) }))
   const shown = { folder, validUntil, servers, client: { ca, ...client } }
-  shell.print(
-    flags.json === true
-      ? `${JSON.stringify({ schemaVersion: 1, command: 'certs', ...shown }, null, 2)}\n`
-      : terminalText(certsDocument({ ...shown, port: PORT }), shell.terminal),
-  )
+  const result = { schemaVersion: 1, command: 'certs', ...shown }
+  printResult(result, () => certsDocument({ ...shown, port: PORT }), flags, shell)
   return EXIT.done
 }
 

@@ -6,10 +6,10 @@ import type { CleanDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { CleanFlags } from '../../library/call/options.ts'
+import { printResult } from '../shell/print-result.ts'
 import { cleanHosts } from './clean-hosts.ts'
 import { requireFolder } from '../../files/profile-files.ts'
 import type { Shell } from '../shell/shell.ts'
-import { terminalText } from '../../report/document/terminal.ts'
 import { scratchFolders } from '../../base/io/own-folders.ts'
 
 /** Removes folders that zktune marked as its own, and stops the servers that still use them. */
@@ -29,14 +29,8 @@ export async function clean(parents: readonly string[], flags: CleanFlags, shell
     leftAlone,
     ...(hosts === null ? {} : { hosts: hosts.cleaned }),
   }
-  shell.print(
-    flags.json === true
-      ? `${JSON.stringify(document, null, 2)}\n`
-      : terminalText(
-          cleanDocument(document, commandLine('zktune clean', parents, { '--hosts': flags.hosts })),
-          shell.terminal,
-        ),
-  )
+  const command = commandLine('zktune clean', parents, { '--hosts': flags.hosts })
+  printResult(document, () => cleanDocument(document, command), flags, shell)
   throwProblems(hosts?.problems ?? [])
   return EXIT.done
 }

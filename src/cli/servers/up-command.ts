@@ -2,6 +2,7 @@ import type { RunningServer } from '../../harness/ensemble/ensemble.ts'
 import type { HostsEnsemble } from '../../harness/hosts/hosts-ensemble.ts'
 import { checkSessionRoom } from '../../harness/measure/generators/session-room.ts'
 import { openHosts } from '../../library/plan/plan-hosts.ts'
+import { sourceOf } from '../../library/plan/plan-source.ts'
 import { noteSlowerMachine } from '../../library/plan/slower-machine.ts'
 import { hardwareText } from '../../plan/model/hardware-text.ts'
 import { once } from 'node:events'
@@ -22,13 +23,14 @@ import { linksText } from '../../report/config/links-text.ts'
 import { stateText } from '../../plan/model/state-text.ts'
 import { openStandingSessions } from '../../harness/measure/generators/standing-sessions.ts'
 import { noteState } from '../../library/plan/plan-state.ts'
+import { planDocument } from '../../report/config/plan-document.ts'
 import { upDocument, type UpFacts } from '../../report/servers/up-document.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { UpFlags } from '../../library/call/options.ts'
 import { withProduction } from '../../library/plan/production-source.ts'
 import { checkReleaseFlag } from '../../library/plan/chosen-release.ts'
-import { printPlan } from '../shell/print-plan.ts'
+import { printResult } from '../shell/print-result.ts'
 import { ServerWatch } from './server-watch.ts'
 import type { Shell } from '../shell/shell.ts'
 import { withAssignedFlags } from '../../plan/profiles/assignments.ts'
@@ -58,7 +60,10 @@ export async function up(given: UpFlags, shell: Shell): Promise<ExitCode> {
   )
   checkReleaseFlag(flags.zookeeperVersion, plan.engine, shell.settings)
   refuseWorkload(plan)
-  if (flags.printConfig === true) return printPlan(plan, flags, shell)
+  if (flags.printConfig === true) {
+    printResult(plan, () => planDocument(plan, (flag) => sourceOf(flag, shell.settings)), flags, shell)
+    return EXIT.done
+  }
   await (plan.hosts === undefined ? upHere(plan, port, flags, shell) : upOnHosts(plan, flags, shell))
   return EXIT.interrupted
 }

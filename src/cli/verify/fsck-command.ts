@@ -6,8 +6,8 @@ import type { FsckDocument } from '../shell/documents.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { FsckFlags } from '../../library/call/options.ts'
+import { printResult } from '../shell/print-result.ts'
 import type { Shell } from '../shell/shell.ts'
-import { terminalText } from '../../report/document/terminal.ts'
 
 /** Checks the data files of one or more servers, and changes nothing. */
 export async function fsck(path: string, flags: FsckFlags, shell: Shell): Promise<ExitCode> {
@@ -29,7 +29,6 @@ export async function fsck(path: string, flags: FsckFlags, shell: Shell): Promis
     verdict: isDamaged ? 'damaged' : 'healthy',
     servers,
   }
-  if (flags.json === true) shell.print(`${JSON.stringify(document, null, 2)}\n`)
-  else shell.print(terminalText(flags.quiet === true ? fsckVerdicts(servers) : fsckDocument(servers), shell.terminal))
+  printResult(document, () => (flags.quiet === true ? fsckVerdicts(servers) : fsckDocument(servers)), flags, shell)
   return isDamaged ? EXIT.worse : EXIT.done
 }

@@ -1,3 +1,4 @@
+import { sourceOf } from '../../library/plan/plan-source.ts'
 import { statePreparationMs, stateStartMs } from '../../plan/model/state-time.ts'
 import { withoutDefaults } from '../../library/call/caller.ts'
 import { noteState } from '../../library/plan/plan-state.ts'
@@ -8,6 +9,7 @@ import { ignoredPromises } from '../../library/call/ignore-flag.ts'
 import { durationArgument } from '../../base/kernel/quantity.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { percent } from '../../base/text/numbers.ts'
+import { planDocument } from '../../report/config/plan-document.ts'
 import { verdictOf, type AuditResult, type PromiseName } from '../../tools/verify/audit/audit-history.ts'
 import { checkFaults, parseFault, type PlannedFault } from '../../harness/fault/fault-plan.ts'
 import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
@@ -27,7 +29,7 @@ import { EXIT } from '../shell/failure.ts'
 import { checkReleaseFlag } from '../../library/plan/chosen-release.ts'
 import { withProduction } from '../../library/plan/production-source.ts'
 import { resultsParent } from '../../library/call/results-place.ts'
-import { printPlan } from '../shell/print-plan.ts'
+import { printResult } from '../shell/print-result.ts'
 import type { Shell } from '../shell/shell.ts'
 import type { VerifyFlags } from '../../library/call/options.ts'
 import { checkExports, checkOutputFlag } from '../shell/export-files.ts'
@@ -81,7 +83,10 @@ export async function verify(given: VerifyFlags, shell: Shell): Promise<ExitCode
   }
   const plan = await interruptibly(() => planned(source, shell, problems), shell.signal)
   const schedule = scheduled(plan, flags)
-  if (flags.printConfig === true) return printPlan(plan, flags, shell)
+  if (flags.printConfig === true) {
+    printResult(plan, () => planDocument(plan, (flag) => sourceOf(flag, shell.settings)), flags, shell)
+    return EXIT.done
+  }
   return await judge(await run(plan, schedule, flags, shell), { saved: null, flags, ignored }, shell)
 }
 

@@ -149,14 +149,30 @@ export class WorkQueue {
 }
 
 /** A round lasts from adding an item until a consumer has taken it. */
-export function queueRecipe(queue: WorkQueue, { sessions: [producer] }: RecipeWorld): Recipe {
-  return {
-    prepare: () => queue.open(),
-    async play() {
-      if (producer !== undefined) await queue.put(producer.client)
-    },
-    restore: () => Promise.resolve(),
-    close: () => Promise.resolve(),
+export class QueueRecipe implements Recipe {
+  readonly #queue: WorkQueue
+  readonly #world: RecipeWorld
+
+  constructor(queue: WorkQueue, world: RecipeWorld) {
+    this.#queue = queue
+    this.#world = world
+  }
+
+  prepare(): Promise<void> {
+    return this.#queue.open()
+  }
+
+  async play(): Promise<void> {
+    const [producer] = this.#world.sessions
+    if (producer !== undefined) await this.#queue.put(producer.client)
+  }
+
+  restore(): Promise<void> {
+    return Promise.resolve()
+  }
+
+  close(): Promise<void> {
+    return Promise.resolve()
   }
 }
 

@@ -2,7 +2,7 @@ import type { WorkloadShape } from '../../../plan/model/plan.ts'
 import { BarrierRecipe } from './barrier-recipe.ts'
 import { ElectionRecipe } from './election-recipe.ts'
 import { LockRecipe } from './lock-recipe.ts'
-import { WorkQueue, queueRecipe } from './queue-recipe.ts'
+import { QueueRecipe, WorkQueue } from './queue-recipe.ts'
 import { RecipePlayer } from './recipe-player.ts'
 import type { Recipe, RecipeWorld } from './recipe.ts'
 import { StormRecipe } from './storm-recipe.ts'
@@ -50,7 +50,7 @@ export class RecipeBook {
       case 'election':
         return new ElectionRecipe(world, parties)
       case 'queue':
-        return queueRecipe(this.#queue, world)
+        return new QueueRecipe(this.#queue, world)
       case 'barrier':
         return new BarrierRecipe(world, parties)
       case 'storm':
