@@ -15,7 +15,7 @@ const recentPorts: number[] = []
 const RECENT_PORTS_MAX = 2_000
 
 /** Ports that are reserved on this machine until they are released. */
-export interface HeldPorts extends AsyncDisposable {
+interface HeldPorts extends AsyncDisposable {
   readonly ports: readonly number[]
   /** Releases all ports, so that the servers can use them. Further calls have no effect. */
   release(): Promise<void>

@@ -27,7 +27,7 @@ export interface ServerPaths {
 interface RunFoldersOptions {
   readonly replicas: number
   /** The servers that run on this machine. Absent: all, from 1 to `replicas`. */
-  readonly ids?: readonly number[]
+  readonly ids?: readonly number[] | undefined
   /** Existing folders in which the run creates subfolders for data and logs; null: next to the configurations. */
   readonly dataParent?: string | null
   readonly logParent?: string | null

@@ -37,7 +37,7 @@ export async function startLocalEnsemble(
   const folders = await RunFolders.make({
     ...options,
     replicas,
-    ...(part === null ? {} : { ids: part.ids }),
+    ids: part?.ids,
     form: ensembleForm(voters, settings),
     isKept: options.keep ?? false,
     dataFolder: engine.dataFolder,
