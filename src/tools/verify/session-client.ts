@@ -1,7 +1,7 @@
 import type { ByteWriter } from '../../base/kernel/bytes.ts'
 import { realClient } from '../../harness/ensemble/remote/real-client.ts'
 import { newRunPassword } from '../../harness/ensemble/run-users.ts'
-import { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
+import type { ZooKeeperClient } from '../../protocol/client/zookeeper-client.ts'
 import type { ClientOptions } from '../../protocol/client/client-options.ts'
 import type { Ensemble } from '../../harness/ensemble/ensemble.ts'
 import { OPEN_ACL, Permission, type Acl } from '../../protocol/wire/acl.ts'
