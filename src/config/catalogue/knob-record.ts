@@ -99,9 +99,23 @@ export function publishedKnob(record: KnobRecord): Knob {
   return { key, group, type, ...Object.fromEntries(Object.entries(record).filter(([name]) => name in PUBLISHED)) }
 }
 
-/** Returns the list unchanged. Its type keeps the keys, from which `SettingKey` is derived. */
-export function knobRecords<Key extends string>(
-  records: readonly (KnobRecord & { readonly key: Key })[],
+/** Most settings are also the JVM property `zookeeper.KEY`, so a record states only another name, or null for none. */
+interface WrittenText extends Omit<KnobText, 'property'> {
+  readonly property?: string | null
+}
+
+export interface WrittenRecord<Key extends string> extends Omit<KnobRecord, 'apache'> {
+  readonly key: Key
+  readonly apache?: WrittenText
+}
+
+/** Adds the usual JVM properties. The type of the list keeps the keys, from which `SettingKey` is derived. */
+export function knobRecords<const Key extends string>(
+  records: readonly WrittenRecord<Key>[],
 ): readonly (KnobRecord & { readonly key: Key })[] {
-  return records
+  return records.map(({ apache, ...record }) => {
+    if (apache === undefined) return record
+    const { since, summary, property = `zookeeper.${record.key}`, ...rest } = apache
+    return { ...record, apache: { since, summary, ...(property !== null && { property }), ...rest } }
+  })
 }

@@ -25,7 +25,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.0.0',
       summary: 'With yes, the server does not check access rights, not even for changes of the server list.',
-      property: 'zookeeper.skipACL',
       trade: 'Each request needs slightly less CPU time.',
       risk: 'Anyone who reaches the client port can read and change everything.',
       note: 'Only the word yes enables it. Other values, such as true, have no effect.',
@@ -67,7 +66,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Followers check access rights before they send a write to the leader.',
-      property: 'zookeeper.enableEagerACLCheck',
       trade: 'Saves work on the leader if many writes are rejected.',
       source: 'server/ZooKeeperServer.java#ENABLE_EAGER_ACL_CHECK',
     },
@@ -85,7 +83,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'Whether clients can authenticate with a user name and password (scheme digest).',
-      property: 'zookeeper.DigestAuthenticationProvider.enabled',
       risk: 'Without TLS, passwords are sent unencrypted.',
       source: 'server/auth/DigestAuthenticationProvider.java#isEnabled',
     },
@@ -101,7 +98,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.2.0',
       summary: 'The user name and password hash of a superuser, who has all access rights.',
-      property: 'zookeeper.DigestAuthenticationProvider.superDigest',
       risk: 'The hash has no salt. Anyone who can read it may be able to find the password and get full access. Set it only for repairs.',
       source: 'server/auth/DigestAuthenticationProvider.java#superDigest',
     },
@@ -117,7 +113,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'The hash algorithm for passwords in access control lists.',
-      property: 'zookeeper.DigestAuthenticationProvider.digestAlg',
       risk: 'Use the same value on all servers. After a change, existing entries no longer match.',
       note: 'If the Java runtime does not have the algorithm, Apache refuses to start (exit code 1).',
       source: 'server/auth/DigestAuthenticationProvider.java#DIGEST_ALGORITHM',
@@ -140,7 +135,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.9.3',
       summary: 'The AdminServer reads the client address from the HTTP header X-Forwarded-For (scheme ip).',
-      property: 'zookeeper.IPAuthenticationProvider.usexforwardedfor',
       risk: 'Clients can forge the header. Use it only behind a proxy that overwrites it.',
       note: 'Without the header, the server uses the address of the connection.',
       source: 'server/auth/IPAuthenticationProvider.java#getClientIPAddress',
@@ -158,7 +152,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.1',
       summary: 'The subject name of a client certificate that has all access rights.',
-      property: 'zookeeper.X509AuthenticationProvider.superUser',
       risk: 'Anyone with the private key has full access.',
       source: 'server/auth/X509AuthenticationProvider.java#matches',
     },
@@ -172,7 +165,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'The name of a SASL user who has all access rights. Keys of the form superUser.suffix add more users.',
-      property: 'zookeeper.superUser',
       risk: 'Anyone who can authenticate as this user has full access.',
       source: 'server/ZooKeeperServer.java#SASL_SUPER_USER',
     },
@@ -189,7 +181,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'The password of the user "super" for SASL DIGEST-MD5.',
-      property: 'zookeeper.SASLAuthenticationProvider.superPassword',
       risk: 'The password is in clear text and gives full access.',
       source: 'server/auth/SaslServerCallbackHandler.java#SYSPROP_SUPER_PASSWORD',
     },
@@ -203,7 +194,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'A SASL user name. Access control entries for this name apply to all SASL users.',
-      property: 'zookeeper.letAnySaslUserDoX',
       risk: 'It gives more users access than the entries show.',
       note: "Not in the administrator's guide.",
       source: 'server/auth/SASLAuthenticationProvider.java#matches',
@@ -220,7 +210,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'Clients that fail SASL authentication stay connected as anonymous users.',
-      property: 'zookeeper.allowSaslFailedClients',
       risk: 'SASL authentication is then optional.',
       source: 'server/ZooKeeperServer.java#ALLOW_SASL_FAILED_CLIENTS',
     },
@@ -238,7 +227,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.9',
       summary: 'Rejects sessions without SASL authentication. Equivalent to enforce.auth.enabled with the scheme sasl.',
-      property: 'zookeeper.sessionRequireClientSASLAuth',
       note: 'Requires a SASL provider; otherwise Apache refuses to start (3.8.0). The guide names 3.6.0 as the first release, and writes the related key as enforce.auth.scheme.',
       source: 'server/AuthenticationHelper.java#initConfigurations',
     },
@@ -255,7 +243,6 @@ export const ACCESS_SETTINGS = knobRecords([
       since: '3.7.0',
       summary:
         'Rejects requests of clients that have not authenticated with one of the schemes in enforce.auth.schemes.',
-      property: 'zookeeper.enforce.auth.enabled',
       source: 'server/AuthenticationHelper.java#validateConfiguredProperties',
     },
     builtin: honoured(
@@ -277,7 +264,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'The accepted authentication schemes, separated by commas.',
-      property: 'zookeeper.enforce.auth.schemes',
       note: 'With enforce.auth.enabled=true, Apache refuses to start if the list is empty or a scheme is unknown.',
       source: 'server/AuthenticationHelper.java#validateConfiguredProperties',
     },
@@ -294,7 +280,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The names of this ensemble. The server disconnects clients that expect another name.',
-      property: 'zookeeper.ensembleAuthName',
       note: 'Requires an authProvider.N line with EnsembleAuthenticationProvider.',
       source: 'server/auth/EnsembleAuthenticationProvider.java#ENSEMBLE_PROPERTY',
     },
@@ -309,7 +294,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.0.0',
       summary: 'The Java class of an additional authentication provider. N can be any suffix.',
-      property: 'zookeeper.authProvider.N',
       risk: 'If the class cannot be loaded, Apache only logs a warning. The scheme is then not available.',
       note: 'Verified with 3.8.0.',
       source: 'server/auth/ProviderRegistry.java#addOrUpdateProvider',
@@ -328,7 +312,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'Removes the host from the Kerberos names of clients.',
-      property: 'zookeeper.kerberos.removeHostFromPrincipal',
       risk: 'The same user on different hosts becomes one identity.',
       source: 'server/auth/SaslServerCallbackHandler.java#SYSPROP_REMOVE_HOST',
     },
@@ -344,7 +327,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'Removes the realm from the Kerberos names of clients.',
-      property: 'zookeeper.kerberos.removeRealmFromPrincipal',
       risk: 'Users of different realms can get the same name.',
       source: 'server/auth/SaslServerCallbackHandler.java#SYSPROP_REMOVE_REALM',
     },
@@ -361,7 +343,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.9.7',
       summary: 'How long a shutdown waits for the thread that renews the Kerberos ticket.',
-      property: 'zookeeper.kerberos.shutdownTimeoutMs',
       source: 'Login.java#shutdown',
     },
     builtin: notApplicable('by-design', KERBEROS),
@@ -375,7 +356,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'Rules that convert Kerberos names to local names.',
-      property: 'zookeeper.security.auth_to_local',
       source: 'server/auth/KerberosName.java#setConfiguration',
     },
     builtin: notApplicable('by-design', KERBEROS),
@@ -390,7 +370,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'Fails if the Kerberos configuration cannot be read.',
-      property: 'zookeeper.requireKerberosConfig',
       source: 'server/auth/KerberosName.java',
     },
     builtin: notApplicable('by-design', KERBEROS),
@@ -407,7 +386,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.10',
       summary: 'The shortest time between two Kerberos logins.',
-      property: 'zookeeper.kerberos.minReLoginTimeMs',
       source: 'Login.java#MIN_TIME_BEFORE_RELOGIN_CONFIG_KEY',
     },
     builtin: notApplicable('by-design', KERBEROS),
@@ -421,7 +399,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'The command that renews Kerberos tickets.',
-      property: 'zookeeper.kinit',
       source: 'common/ZKConfig.java#KINIT_COMMAND',
     },
     builtin: notApplicable('by-design', KERBEROS),
@@ -435,7 +412,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.4',
       summary: 'The section of the JAAS file for SASL with clients.',
-      property: 'zookeeper.sasl.serverconfig',
       source: 'server/ZooKeeperSaslServer.java#LOGIN_CONTEXT_NAME_KEY',
     },
     builtin: honoured('selects the section of the JAAS file that contains the SASL users'),
@@ -449,7 +425,6 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'The Kerberos realm of the server, for SASL clients.',
-      property: 'zookeeper.server.realm',
       note: 'Set it only as a JVM property. In zoo.cfg, Apache reads the key as a server line with an invalid id and refuses to start.',
       source: 'util/SecurityUtils.java',
     },
@@ -518,6 +493,7 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.10',
       summary: 'Enables SASL authentication between servers.',
+      property: null,
       risk: 'Without authentication, any host that reaches the quorum and election ports can take part in the ensemble.',
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_SASL_AUTH_ENABLED',
     },
@@ -535,6 +511,7 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.10',
       summary: 'A server connects only to servers that authenticate with SASL.',
+      property: null,
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_LEARNER_SASL_AUTH_REQUIRED',
     },
     builtin: honoured(
@@ -551,6 +528,7 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.10',
       summary: 'A server accepts only servers that authenticate with SASL.',
+      property: null,
       note: 'Requires quorum.auth.enableSasl=true and quorum.auth.learnerRequireSasl=true.',
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_SERVER_SASL_AUTH_REQUIRED',
     },
@@ -565,6 +543,7 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.10',
       summary: 'The section of the JAAS file for connections to other servers.',
+      property: null,
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_LEARNER_SASL_LOGIN_CONTEXT',
     },
     builtin: honoured('selects the section of the JAAS file with the user name and password for other servers'),
@@ -578,6 +557,7 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.10',
       summary: 'The section of the JAAS file for connections from other servers.',
+      property: null,
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_SERVER_SASL_LOGIN_CONTEXT',
     },
     builtin: honoured('selects the section of the JAAS file with the users whom other servers can log in as'),
@@ -591,6 +571,7 @@ export const ACCESS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.10',
       summary: 'The Kerberos name of the servers. _HOST is replaced by the host name.',
+      property: null,
       source: 'server/quorum/auth/QuorumAuth.java#QUORUM_KERBEROS_SERVICE_PRINCIPAL',
     },
     builtin: notApplicable('by-design', KERBEROS),

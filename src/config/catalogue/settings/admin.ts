@@ -16,7 +16,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.4.10',
       summary: 'The four-letter commands that the server answers, separated by commas. * means all.',
-      property: 'zookeeper.4lw.commands.whitelist',
       trade: 'wchc, wchp, dump and cons read large structures and can slow down a busy server.',
       risk: 'With *, anyone who reaches the client port can see session ids, paths and the configuration.',
       note: 'srvr is always allowed, and isro is allowed in read-only mode.',
@@ -48,7 +47,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'Starts the AdminServer, which answers commands over HTTP.',
-      property: 'zookeeper.admin.enableServer',
       risk: 'By default it has no authentication and listens on all network interfaces.',
       note: 'The default is false only from 3.10.0 on. Up to 3.9, the AdminServer starts unless the value is exactly false. With the Debian package of 3.8.0, it does not start, because a Java library is missing.',
       source: 'server/admin/AdminServerFactory.java#ENABLE_ADMIN_SERVER_PROPERTY',
@@ -75,7 +73,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.5.1',
       summary: 'The address on which the AdminServer listens.',
-      property: 'zookeeper.admin.serverAddress',
       risk: 'The default is all network interfaces.',
       source: 'server/admin/JettyAdminServer.java#DEFAULT_ADDRESS',
     },
@@ -97,7 +94,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The port of the AdminServer.',
-      property: 'zookeeper.admin.serverPort',
       note: 'Other programs often use 8080. In an ensemble, the server then only logs an error; in standalone mode it exits with code 4.',
       source: 'server/admin/JettyAdminServer.java#DEFAULT_PORT',
     },
@@ -118,7 +114,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.5.3',
       summary: 'How long an idle connection to the AdminServer stays open.',
-      property: 'zookeeper.admin.idleTimeout',
       source: 'server/admin/JettyAdminServer.java#DEFAULT_IDLE_TIMEOUT',
     },
     builtin: honoured('closes HTTP connections that are idle for this time'),
@@ -133,7 +128,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The URL path under which the AdminServer offers its commands.',
-      property: 'zookeeper.admin.commandURL',
       source: 'server/admin/JettyAdminServer.java#DEFAULT_COMMAND_URL',
     },
     builtin: honoured('sets the URL path of the commands'),
@@ -149,7 +143,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The HTTP version of the AdminServer with TLS.',
-      property: 'zookeeper.admin.httpVersion',
       note: "Not in the administrator's guide.",
       source: 'server/admin/JettyAdminServer.java#DEFAULT_HTTP_VERSION',
     },
@@ -165,7 +158,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The AdminServer port accepts HTTP and HTTPS.',
-      property: 'zookeeper.admin.portUnification',
       risk: 'Clients can still use HTTP, which is not encrypted.',
       source: 'server/admin/JettyAdminServer.java#JettyAdminServer',
     },
@@ -190,7 +182,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.6.3',
       summary: 'The AdminServer accepts only HTTPS. It uses the ssl.quorum key store and trust store.',
-      property: 'zookeeper.admin.forceHttps',
       risk: 'Without it, passwords for the AdminServer are sent unencrypted.',
       note: 'Available from 3.6.3; the guide says 3.7.1.',
       source: 'server/admin/JettyAdminServer.java#JettyAdminServer',
@@ -207,7 +198,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.9.0',
       summary: 'Clients of the AdminServer must show a certificate (HTTPS only).',
-      property: 'zookeeper.admin.needClientAuth',
       source: 'server/admin/JettyAdminServer.java#JettyAdminServer',
     },
     builtin: honoured(
@@ -226,7 +216,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.9.0',
       summary: 'The shortest time between two snapshot or restore commands.',
-      property: 'zookeeper.admin.rateLimiterIntervalInMS',
       trade: 'These commands need much disk and CPU time.',
       source: 'server/admin/Commands.java#ADMIN_RATE_LIMITER_INTERVAL',
     },
@@ -245,7 +234,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.9.0',
       summary: 'Allows the snapshot command of the AdminServer.',
-      property: 'zookeeper.admin.snapshot.enabled',
       risk: 'An authorized client can download the complete data.',
       source: 'server/admin/Commands.java#ADMIN_SNAPSHOT_ENABLED',
     },
@@ -264,7 +252,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.9.0',
       summary: 'Allows the restore command of the AdminServer.',
-      property: 'zookeeper.admin.restore.enabled',
       risk: 'An authorized client can replace the data of a running server.',
       source: 'server/admin/Commands.java#ADMIN_RESTORE_ENABLED',
     },
@@ -283,7 +270,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Writes a line to the audit log for each change.',
-      property: 'zookeeper.audit.enable',
       trade: 'One log line per write. Put the audit log on another disk than the transaction log.',
       source: 'audit/ZKAuditProvider.java#AUDIT_ENABLE',
     },
@@ -308,7 +294,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The Java class that writes the audit log.',
-      property: 'zookeeper.audit.impl.class',
       note: 'If the class cannot be loaded, the main thread ends during startup while other threads keep running (verified with 3.8.0, standalone).',
       source: 'audit/ZKAuditProvider.java#getAuditLogger',
     },
@@ -324,7 +309,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.1.0',
       summary: 'Does not register log4j with JMX.',
-      property: 'zookeeper.jmx.log4j.disable',
       source: 'jmx/ManagedUtil.java#registerLog4jMBeans',
     },
     builtin: notApplicable('jvm'),
@@ -338,7 +322,6 @@ export const ADMIN_SETTINGS = knobRecords([
     apache: {
       since: '3.5.5',
       summary: 'The JMX name of log4j.',
-      property: 'zookeeper.jmx.log4j.mbean',
       source: 'jmx/ManagedUtil.java#registerLog4jMBeans',
     },
     builtin: notApplicable('jvm'),

@@ -6,7 +6,6 @@ import { CONNECTIONS_SETTINGS } from './connections.ts'
 import { ENSEMBLE_SETTINGS } from './ensemble.ts'
 import { METRICS_SETTINGS } from './metrics.ts'
 import { PEERS_SETTINGS } from './peers.ts'
-import { QUORUM_TLS_SETTINGS } from './quorum-tls.ts'
 import { REQUESTS_SETTINGS } from './requests.ts'
 import { SESSIONS_SETTINGS } from './sessions.ts'
 import { SNAPSHOT_SETTINGS } from './snapshots.ts'
@@ -14,10 +13,10 @@ import { STORAGE_SETTINGS } from './storage.ts'
 import { THREADS_SETTINGS } from './threads.ts'
 import { THROTTLING_SETTINGS } from './throttling.ts'
 import { TLS_SETTINGS } from './tls.ts'
-import { knobRecords } from '../knob-record.ts'
+import { x509Settings } from './x509.ts'
 
 /** In the order in which `explain` lists them. */
-export const APACHE_SETTINGS = knobRecords([
+export const APACHE_SETTINGS = [
   ...ENSEMBLE_SETTINGS,
   ...PEERS_SETTINGS,
   ...STORAGE_SETTINGS,
@@ -29,8 +28,9 @@ export const APACHE_SETTINGS = knobRecords([
   ...SESSIONS_SETTINGS,
   ...ACCESS_SETTINGS,
   ...TLS_SETTINGS,
-  ...QUORUM_TLS_SETTINGS,
+  ...x509Settings('ssl'),
+  ...x509Settings('ssl.quorum'),
   ...ADMIN_SETTINGS,
   ...METRICS_SETTINGS,
   ...CLIENT_SIDE_SETTINGS,
-])
+]

@@ -28,6 +28,7 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.0.0',
       summary: 'The port for clients without TLS.',
+      property: null,
       risk: 'Data and passwords are sent unencrypted.',
       note: 'It can also be set on the server line, after a semicolon. Before 3.9, 0 means "not set"; from 3.9 on it means any free port. Without any client port, 3.8.0 starts but no client can connect.',
       source: 'server/quorum/QuorumPeerConfig.java#setupClientPort',
@@ -45,6 +46,7 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.3.0',
       summary: 'The address on which the client port listens.',
+      property: null,
       risk: 'The default is all network interfaces.',
       note: 'Apache refuses to start if clientPort is not set or the name cannot be resolved. An empty value means loopback.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -63,6 +65,7 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.1',
       summary: 'The port for clients with TLS.',
+      property: null,
       trade: 'TLS needs CPU time, especially when many clients connect at once.',
       note: 'Requires the Netty connection factory (serverCnxnFactory); up to 3.9, Apache refuses to start with the default factory. From 3.10.0 on, Netty is the default for this port, and the port can also be set on the server line.',
       source: 'server/quorum/QuorumPeerConfig.java#setupSecureClientPort',
@@ -80,6 +83,7 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.1',
       summary: 'The address on which the TLS client port listens.',
+      property: null,
       risk: 'The default is all network interfaces.',
       note: 'Apache refuses to start if secureClientPort is not set.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -98,6 +102,7 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'How many new client connections can wait to be accepted. -1 uses the default of Java (50).',
+      property: null,
       trade:
         'Raise it if many clients reconnect at once after a failover. The limit of the operating system (somaxconn) also applies.',
       note: 'Available from 3.6.0; the guide also names 3.4.14 and 3.5.5. The NIO factory forgets the value when the client address changes at run time.',
@@ -134,6 +139,7 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.2.0',
       summary: 'The maximum number of connections from one client address to one server. 0 means no limit.',
+      property: null,
       trade: 'If it is too low, clients behind NAT or many containers on one host are rejected.',
       risk: 'With 0, one host can use all file descriptors of the server.',
       note: 'The default is 60 with zoo.cfg, and 0 if the server is started with only a port and a folder.',
@@ -171,7 +177,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The maximum number of client connections to one server. 0 means no limit.',
-      property: 'zookeeper.maxCnxns',
       risk: 'With 0, only the limit of open files protects the server. Connections with and without TLS are counted separately.',
       source: 'server/ServerCnxnFactory.java#initMaxCnxns',
     },
@@ -198,7 +203,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'The Java class that accepts client connections.',
-      property: 'zookeeper.serverCnxnFactory',
       trade: 'TLS requires Netty. Without TLS, NIO needs slightly fewer resources.',
       note: 'Write the full class name. With the short name, as in the guide, Apache refuses to start (verified with 3.8.0).',
       source: 'server/ServerCnxnFactory.java#createFactory',
@@ -253,7 +257,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'SO_KEEPALIVE on client connections.',
-      property: 'zookeeper.clientTcpKeepAlive',
       note: 'Available from 3.7.0; the guide says 3.6.1. Netty ignores it.',
       source: 'server/NIOServerCnxn.java#clientTcpKeepAlive',
     },
@@ -272,7 +275,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'How long a connection may stay open without a session.',
-      property: 'zookeeper.nio.sessionlessCnxnTimeout',
       risk: 'With a high value, connections that do nothing can block the server for longer.',
       note: "Not in the administrator's guide.",
       source: 'server/NIOServerCnxnFactory.java#ZOOKEEPER_NIO_SESSIONLESS_CNXN_TIMEOUT',
@@ -291,7 +293,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The size of the buffer in which each worker thread collects replies. 0 disables the buffer.',
-      property: 'zookeeper.nio.directBufferBytes',
       trade: 'A larger buffer helps with many small replies. Each worker thread needs this memory.',
       note: "Not in the administrator's guide.",
       source: 'server/NIOServerCnxnFactory.java#ZOOKEEPER_NIO_DIRECT_BUFFER_BYTES',
@@ -336,7 +337,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Netty reads the next request only when the server can take it.',
-      property: 'zookeeper.netty.advancedFlowControl.enabled',
       trade: 'Fast clients cannot exhaust the memory if the disk is slow. Throughput can be slightly lower.',
       source: 'server/NettyServerCnxnFactory.java#NETTY_ADVANCED_FLOW_CONTROL',
     },
@@ -363,7 +363,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The maximum number of TLS handshakes at the same time. The server rejects further connections. 0 or less disables the limit.',
-      property: 'zookeeper.netty.server.outstandingHandshake.limit',
       trade:
         'When many clients reconnect at once, the limit prevents that all handshakes time out. A few hundred is a good value.',
       source: 'server/NettyServerCnxnFactory.java#OUTSTANDING_HANDSHAKE_LIMIT',
@@ -390,7 +389,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.1',
       summary: 'Closes TLS connections before the handshake while the server is not ready.',
-      property: 'zookeeper.netty.server.earlyDropSecureConnectionHandshakes',
       trade: 'Saves CPU time if many clients connect during startup.',
       risk: 'Four-letter commands get no reply during this time.',
       source: 'server/NettyServerCnxnFactory.java#EARLY_DROP_SECURE_CONNECTION_HANDSHAKES',
@@ -412,7 +410,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The initial size of reply buffers.',
-      property: 'zookeeper.intBufferStartingSizeBytes',
       trade: 'Best is the typical size of a reply. A larger value wastes heap.',
       note: 'Below 32, Apache refuses to start (exit code 1).',
       source: 'server/ZooKeeperServer.java#INT_BUFFER_STARTING_SIZE_BYTES',
@@ -429,7 +426,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.7',
       summary: 'The client port accepts connections with and without TLS.',
-      property: 'zookeeper.client.portUnification',
       risk: 'Use it only during a migration. Clients can otherwise continue without TLS.',
       note: 'Only with Netty.',
       source: 'server/NettyServerCnxnFactory.java#PORT_UNIFICATION_KEY',
@@ -449,6 +445,7 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.5',
       summary: 'The quorum port accepts connections with and without TLS, for a rolling change to sslQuorum.',
+      property: null,
       risk: 'Disable it after the migration. Servers can otherwise connect without TLS.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
     },

@@ -29,6 +29,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.0.0',
       summary:
         'The basic time unit of the server. Heartbeats, session timeouts and all limits in ticks are multiples of it.',
+      property: null,
       trade:
         'A low value detects failed servers and expired sessions sooner, so failover is faster. It costs more heartbeats and tolerates only short GC or network pauses. Sessions expire up to one tick late.',
       risk: 'Below a few hundred milliseconds, a normal GC pause or a slow fsync can make a healthy leader lose its role.',
@@ -62,6 +63,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.0.0',
       summary:
         'The time, in ticks, that a follower has to connect to a new leader and synchronize with it. This includes sending and loading a full snapshot.',
+      property: null,
       trade:
         'If the limit is too low for a large data tree, followers time out and the election repeats forever. If it is too high, a stuck election is detected late.',
       risk: 'With a value that is too low, an ensemble may never become available after a failure.',
@@ -91,6 +93,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.0.0',
       summary:
         'The time, in ticks, after which a leader disconnects a follower that is silent or too far behind. A follower gives up a silent leader after the same time.',
+      property: null,
       trade: 'A low value makes failover faster. A high value tolerates GC pauses and slow networks.',
       risk: 'A value that is too low causes unnecessary elections, in which writes stop. The time runs from the last ping, so a stall of (syncLimit - 0.5) x tickTime can be enough.',
       note: 'Required in an ensemble. It is also the default read timeout of election connections (see quorumCnxnTimeoutMs).',
@@ -126,6 +129,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The time, in ticks, that a follower has to open its connection to the leader (or observer master) after an election. The time to synchronize is separate.',
+      property: null,
       trade:
         'With this limit, initLimit can stay high for large snapshots, and servers still give up quickly on a leader that cannot be reached.',
       note: '0 means that initLimit is used. The server makes at most five attempts to connect. The guide also names a JVM property, but the server reads only zoo.cfg.',
@@ -146,6 +150,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.0.0',
       summary:
         'One member of the ensemble: host, quorum port, election port, optional role, and optional client port after a semicolon. N is the server id. It must match the myid file of that server.',
+      property: null,
       trade: 'Each additional voter must receive every write. Three or five voters are usual.',
       risk: 'An even number of voters survives no more failures than one voter fewer. If the ids differ between the files of the servers, the ensemble cannot work.',
       note: 'The quorum port and the election port must differ. Several addresses, separated by |, require multiAddress.enabled as a JVM property. From release 3.10.0 on, a second semicolon can add the TLS client port.',
@@ -165,6 +170,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.1.0',
       summary:
         'The servers of one voting group, as ids separated by colons. With groups, a quorum is a majority of the weight in a majority of the groups. Groups with a total weight of 0 do not count.',
+      property: null,
       trade: 'Fewer servers may need to acknowledge a write, which can lower write latency across data centers.',
       risk: 'Apache refuses to start if a voter is in no group or in two groups.',
       note: 'Every key that starts with "group" or "weight" enables voting groups. With groups, a reconfiguration must send the complete server list.',
@@ -186,6 +192,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     apache: {
       since: '3.1.0',
       summary: 'The weight of the vote of server N in its group.',
+      property: null,
       trade: 'A server with weight 0 never delays a write. This is useful for slow or remote servers.',
       risk: 'If all weights are 0, the servers start but can never elect a leader.',
       note: 'Weights require groups: without a group.N line, Apache refuses to start.',
@@ -205,6 +212,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     apache: {
       since: '3.0.0',
       summary: 'The algorithm for leader elections. Only 3 (fast leader election over TCP) exists.',
+      property: null,
       note: 'Apache rejects other values since release 3.6.0.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
     },
@@ -225,7 +233,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     apache: {
       since: '3.5.6',
       summary: 'How often the server tries to open its election port before it exits with code 14. 0 means no limit.',
-      property: 'zookeeper.electionPortBindRetry',
       trade:
         'Attempts are about one second apart. A higher value helps in containers, where DNS records can appear late.',
       note: 'A negative value means 3. The guide lists it as a JVM property only, but a line in zoo.cfg also works.',
@@ -247,6 +254,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     apache: {
       since: '3.3.0',
       summary: 'The role of this server: participant (votes) or observer (does not vote).',
+      property: null,
       risk: 'If the server line has another role, Apache uses the server line and only logs a warning.',
       source: 'server/quorum/QuorumPeerConfig.java#setupPeerType',
     },
@@ -262,6 +270,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.5.0',
       summary:
         'The path of the file with the server list (server, group and weight lines). ZooKeeper changes this file when the ensemble is reconfigured.',
+      property: null,
       risk: 'After each reconfiguration, the server also writes the new file name into zoo.cfg. Both files must be writable, and no configuration tool may restore old versions.',
       note: 'With this setting, zoo.cfg must not contain server, group or weight lines. The dynamic file must contain nothing else. Its version is the end of the file name (hexadecimal).',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -282,6 +291,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.5.0',
       summary:
         'Whether a configuration with a single voter runs in standalone mode. With false, the server runs as an ensemble of one.',
+      property: null,
       trade: 'An ensemble of one starts more slowly, because it holds an election. Its writes are slightly slower.',
       risk: 'With true, reconfiguration cannot grow an ensemble from one server, or shrink it to one.',
       source: 'server/quorum/QuorumPeerConfig.java#parseDynamicConfig',
@@ -306,6 +316,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     apache: {
       since: '3.5.3',
       summary: 'Allows clients to change the server list while the ensemble runs.',
+      property: null,
       risk: 'With skipACL=yes or a weak superuser password, anyone can change the ensemble. Use the same value on all servers, because the leader decides.',
       source: 'server/PrepRequestProcessor.java#pRequest2Txn',
     },
@@ -331,6 +342,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'New sessions exist only on the server that accepted them. They are not replicated.',
+      property: null,
       trade:
         'Opening and closing a session needs no write on the ensemble. This helps with many short, read-only sessions.',
       risk: 'At each election, all clients without an ephemeral znode expire together and lose their watches. A local session also ends if its client moves to another server, and it cannot create ephemeral znodes unless it is upgraded.',
@@ -377,6 +389,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.5.0',
       summary:
         'Changes a local session into a replicated one when it first needs that, for example to create an ephemeral znode.',
+      property: null,
       trade: 'The first ephemeral znode of a session needs one additional write.',
       note: 'No effect without localSessionsEnabled=true.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -404,6 +417,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
       since: '3.4.6',
       summary:
         'Opens the quorum and election ports on all network interfaces, not only on the address in the server line.',
+      property: null,
       risk: 'The ports can become reachable from networks that should not have access. By default they have no authentication.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
     },
@@ -425,6 +439,7 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'A port on which followers serve observers, so that observers do not all connect to the leader.',
+      property: null,
       trade: 'With many observers, the leader needs less CPU and network bandwidth.',
       note: '0 or a negative value disables it. Use the same value on all servers: an observer uses its own value to connect to the others.',
       source: 'server/quorum/ObserverMaster.java',
@@ -446,7 +461,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The size of the buffer of recent writes that each follower keeps for its observers.',
-      property: 'zookeeper.observerMaster.sizeLimit',
       trade: 'With a larger buffer, an observer can catch up without a snapshot. Each follower needs more heap.',
       source: 'server/quorum/ObserverMaster.java#pktsSizeLimit',
     },

@@ -1,13 +1,36 @@
 /** Metrics, the pause monitor and statistics. */
+import type { Knob } from '../knob.ts'
 import { after } from '../precautions.ts'
 import { ifWasSet, moveMonitoring, rolling } from '../procedures.ts'
 import { honoured, notApplicable } from '../setting-support.ts'
 import { leaves, lowered, raised, turnedOff } from '../change-rule.ts'
 import { oneOf, passedByHost, readAtStart } from '../warm-jvm.ts'
-import { knobRecords } from '../knob-record.ts'
+import { knobRecords, type WrittenRecord } from '../knob-record.ts'
 
 const DEFAULT_PROVIDER = 'org.apache.zookeeper.metrics.impl.DefaultMetricsProvider'
 const PROMETHEUS_PROVIDER = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
+const PROMETHEUS_SOURCE =
+  'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure'
+const WITHOUT_WORKERS = notApplicable(
+  'apache-internal',
+  'the built-in engine publishes metrics without worker threads and queues',
+)
+
+/** @param how the effect on the built-in engine */
+function httpsSetting<const Key extends string>({
+  summary,
+  how,
+  ...knob
+}: Omit<Knob, 'key' | 'group'> & { key: Key; summary: string; how: string }): WrittenRecord<Key> {
+  const note = 'No effect without metricsProvider.httpsPort.'
+  return {
+    ...knob,
+    group: 'metrics',
+    apache: { since: '3.10.0', summary, property: null, note, source: PROMETHEUS_SOURCE },
+    builtin: honoured(how),
+    rollout: moveMonitoring,
+  }
+}
 
 export const METRICS_SETTINGS = knobRecords([
   {
@@ -20,6 +43,7 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The Java class that publishes metrics.',
+      property: null,
       trade: 'Before 3.10, the Prometheus provider can clearly reduce write throughput.',
       note: 'The Debian package does not include the Prometheus provider. Apache then refuses to start with it (verified with 3.8.0).',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -68,9 +92,9 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.8.0',
       summary: 'The address on which the Prometheus endpoint listens.',
+      property: null,
       risk: 'The default is all network interfaces, without authentication.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      source: PROMETHEUS_SOURCE,
     },
     builtin: honoured('sets the address of /metrics. The default is 127.0.0.1, because it has no authentication'),
     warmJvm: passedByHost(oneOf('127.0.0.1')),
@@ -88,9 +112,9 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The port of the Prometheus endpoint. -1 disables it.',
+      property: null,
       note: 'The default is 7000 up to 3.9. From 3.10.0 on, httpPort or httpsPort is required.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      source: PROMETHEUS_SOURCE,
     },
     builtin: honoured('sets the port of /metrics. If the port is in use, the server logs an error and runs without it'),
     warmJvm: passedByHost(oneOf('0')),
@@ -107,8 +131,8 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.10.0',
       summary: 'The port of the Prometheus endpoint with TLS.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      property: null,
+      source: PROMETHEUS_SOURCE,
     },
     builtin: honoured('serves /metrics over HTTPS, with or without httpPort'),
     rollout: moveMonitoring,
@@ -122,8 +146,8 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Also publishes metrics of the JVM.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      property: null,
+      source: PROMETHEUS_SOURCE,
     },
     builtin: honoured('publishes metrics of the server process instead of JVM metrics'),
     costs: [{ kind: 'monitoring', of: 'false', when: turnedOff, text: 'Prometheus loses the metrics of the JVM.' }],
@@ -139,15 +163,12 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.8.0',
       summary: 'The number of threads that record summaries.',
+      property: null,
       trade: 'With 0 (up to 3.9), the threads that process requests do this.',
       note: 'The default is 1 in 3.8 and 3.9. From 3.10.0 on, it only sets the size of the thread pool of the HTTP server.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      source: PROMETHEUS_SOURCE,
     },
-    builtin: notApplicable(
-      'apache-internal',
-      'the built-in engine publishes metrics without worker threads and queues',
-    ),
+    builtin: WITHOUT_WORKERS,
     rollout: rolling,
   },
   {
@@ -159,15 +180,12 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.8.0',
       summary: 'The maximum number of values that wait to be added to summaries.',
+      property: null,
       removedIn: '3.10.0',
       note: 'Further values are lost. Ignored from 3.10.0 on. Some guides state 3.7.1 and a default of 10000, but 3.7 has no queue, and that default was only in development versions.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      source: PROMETHEUS_SOURCE,
     },
-    builtin: notApplicable(
-      'apache-internal',
-      'the built-in engine publishes metrics without worker threads and queues',
-    ),
+    builtin: WITHOUT_WORKERS,
     costs: [
       {
         kind: 'monitoring',
@@ -189,13 +207,10 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.8.0',
       summary: 'How long the server waits for the metrics threads when it stops.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      property: null,
+      source: PROMETHEUS_SOURCE,
     },
-    builtin: notApplicable(
-      'apache-internal',
-      'the built-in engine publishes metrics without worker threads and queues',
-    ),
+    builtin: WITHOUT_WORKERS,
     rollout: rolling,
   },
   {
@@ -209,158 +224,78 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.10.0',
       summary: 'How often the published quantiles are updated.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      property: null,
+      source: PROMETHEUS_SOURCE,
     },
     builtin: notApplicable('apache-internal', 'quantiles of the built-in engine always cover the time since the start'),
     rollout: rolling,
   },
-  {
+  httpsSetting({
     key: 'metricsProvider.ssl.keyStore.location',
-    group: 'metrics',
     type: 'path',
-    apache: {
-      since: '3.10.0',
-      summary: 'The file with the private key and certificate of the Prometheus endpoint.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('sets the private key and certificate of /metrics over HTTPS'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'The file with the private key and certificate of the Prometheus endpoint.',
+    how: 'sets the private key and certificate of /metrics over HTTPS',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.keyStore.password',
-    group: 'metrics',
     type: 'string',
     isSecret: true,
-    apache: {
-      since: '3.10.0',
-      summary: 'The password of the key store of the Prometheus endpoint.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('sets the password of this key store'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'The password of the key store of the Prometheus endpoint.',
+    how: 'sets the password of this key store',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.keyStore.type',
-    group: 'metrics',
     type: 'string',
-    apache: {
-      since: '3.10.0',
-      summary: 'The format of the key store of the Prometheus endpoint.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('sets the format (PEM or PKCS12), regardless of the file extension'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'The format of the key store of the Prometheus endpoint.',
+    how: 'sets the format (PEM or PKCS12), regardless of the file extension',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.trustStore.location',
-    group: 'metrics',
     type: 'path',
-    apache: {
-      since: '3.10.0',
-      summary: 'The file with the trusted certificates of the Prometheus endpoint.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('sets the CA certificates for clients of /metrics over HTTPS'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'The file with the trusted certificates of the Prometheus endpoint.',
+    how: 'sets the CA certificates for clients of /metrics over HTTPS',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.trustStore.password',
-    group: 'metrics',
     type: 'string',
     isSecret: true,
-    apache: {
-      since: '3.10.0',
-      summary: 'The password of the trust store of the Prometheus endpoint.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('sets the password of this trust store'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'The password of the trust store of the Prometheus endpoint.',
+    how: 'sets the password of this trust store',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.trustStore.type',
-    group: 'metrics',
     type: 'string',
-    apache: {
-      since: '3.10.0',
-      summary: 'The format of the trust store of the Prometheus endpoint.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('sets the format (PEM or PKCS12), regardless of the file extension'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'The format of the trust store of the Prometheus endpoint.',
+    how: 'sets the format (PEM or PKCS12), regardless of the file extension',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.need.client.auth',
-    group: 'metrics',
     type: 'bool',
     default: true,
     onInvalid: 'silent-false',
-    apache: {
-      since: '3.10.0',
-      summary: 'Clients of the Prometheus endpoint must show a certificate.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('over HTTPS, clients of /metrics must show a certificate that the trust store trusts'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'Clients of the Prometheus endpoint must show a certificate.',
+    how: 'over HTTPS, clients of /metrics must show a certificate that the trust store trusts',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.want.client.auth',
-    group: 'metrics',
     type: 'bool',
     default: true,
     onInvalid: 'silent-false',
-    apache: {
-      since: '3.10.0',
-      summary: 'Clients of the Prometheus endpoint can show a certificate.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('if need.client.auth is false, clients can show a certificate, which must then be trusted'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'Clients of the Prometheus endpoint can show a certificate.',
+    how: 'if need.client.auth is false, clients can show a certificate, which must then be trusted',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.enabledProtocols',
-    group: 'metrics',
     type: 'string',
-    apache: {
-      since: '3.10.0',
-      summary: 'The TLS versions of the Prometheus endpoint.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('sets the TLS versions of /metrics'),
-    rollout: moveMonitoring,
-  },
-  {
+    summary: 'The TLS versions of the Prometheus endpoint.',
+    how: 'sets the TLS versions of /metrics',
+  }),
+  httpsSetting({
     key: 'metricsProvider.ssl.ciphersuites',
-    group: 'metrics',
     type: 'string',
-    apache: {
-      since: '3.10.0',
-      summary: 'The cipher suites of the Prometheus endpoint.',
-      note: 'No effect without metricsProvider.httpsPort.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
-    },
-    builtin: honoured('sets the cipher suites of /metrics, with their Java names'),
-    rollout: moveMonitoring,
-  },
+    summary: 'The cipher suites of the Prometheus endpoint.',
+    how: 'sets the cipher suites of /metrics, with their Java names',
+  }),
   {
     key: 'httpVersion',
     group: 'metrics',
@@ -373,8 +308,7 @@ export const METRICS_SETTINGS = knobRecords([
       summary: 'The HTTP version of the Prometheus endpoint with TLS.',
       property: 'httpVersion',
       note: 'Set the JVM property httpVersion. metricsProvider.httpVersion has no effect.',
-      source:
-        'zookeeper-metrics-providers/zookeeper-prometheus-metrics/src/main/java/org/apache/zookeeper/metrics/prometheus/PrometheusMetricsProvider.java#configure',
+      source: PROMETHEUS_SOURCE,
     },
     builtin: notApplicable('no-effect'),
     rollout: rolling,
@@ -388,6 +322,7 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.10',
       summary: 'Starts a thread that detects pauses of the JVM or the machine.',
+      property: null,
       trade: 'Costs almost nothing. It shows whether GC or the disk causes delays.',
       source: 'server/util/JvmPauseMonitor.java#JVM_PAUSE_MONITOR_FEATURE_SWITCH_KEY',
     },
@@ -413,6 +348,7 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.10',
       summary: 'How long the monitor sleeps between two checks.',
+      property: null,
       source: 'server/util/JvmPauseMonitor.java#SLEEP_TIME_MS_DEFAULT',
     },
     builtin: notApplicable('jvm'),
@@ -429,6 +365,7 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.10',
       summary: 'The length of a pause that is logged with level INFO.',
+      property: null,
       source: 'server/util/JvmPauseMonitor.java#INFO_THRESHOLD_DEFAULT',
     },
     builtin: notApplicable('jvm'),
@@ -445,6 +382,7 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.10',
       summary: 'The length of a pause that is logged with level WARN.',
+      property: null,
       source: 'server/util/JvmPauseMonitor.java#WARN_THRESHOLD_DEFAULT',
     },
     builtin: notApplicable('jvm'),
@@ -459,7 +397,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Collects the most used paths for each type of request.',
-      property: 'zookeeper.pathStats.enabled',
       trade: 'Needs CPU time, depending on the sample rate.',
       note: 'The guide does not describe the pathStats settings.',
       source: 'server/util/RequestPathMetricsCollector.java#PATH_STATS_ENABLED',
@@ -479,7 +416,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The share of requests that is counted, from 0 to 1.',
-      property: 'zookeeper.pathStats.sampleRate',
       note: 'Apache exits with code 2 if the value is not a number (verified with 3.8.0 and 10%).',
       source: 'server/util/RequestPathMetricsCollector.java#PATH_STATS_SAMPLE_RATE',
     },
@@ -496,7 +432,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of time slots that are kept.',
-      property: 'zookeeper.pathStats.slotCapacity',
       source: 'server/util/RequestPathMetricsCollector.java#PATH_STATS_SLOT_CAPACITY',
     },
     builtin: honoured('sets how many time slots are kept for the reports'),
@@ -513,7 +448,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The length of a time slot, in seconds.',
-      property: 'zookeeper.pathStats.slotDuration',
       source: 'server/util/RequestPathMetricsCollector.java#PATH_STATS_SLOT_DURATION',
     },
     builtin: honoured('sets the length of a time slot in seconds'),
@@ -529,7 +463,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of path components that are counted separately.',
-      property: 'zookeeper.pathStats.maxDepth',
       source: 'server/util/RequestPathMetricsCollector.java#PATH_STATS_MAX_DEPTH',
     },
     builtin: honoured(
@@ -547,7 +480,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The time before the first report, in minutes.',
-      property: 'zookeeper.pathStats.initialDelay',
       source: 'server/util/RequestPathMetricsCollector.java#PATH_STATS_COLLECTOR_INITIAL_DELAY',
     },
     builtin: honoured('sets the minutes between the start and the first report'),
@@ -563,7 +495,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The time between two reports, in minutes.',
-      property: 'zookeeper.pathStats.delay',
       source: 'server/util/RequestPathMetricsCollector.java#PATH_STATS_COLLECTOR_DELAY',
     },
     builtin: honoured('sets the minutes between two reports, at least 1'),
@@ -579,7 +510,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of paths in a report.',
-      property: 'zookeeper.pathStats.topPathMax',
       source: 'server/util/RequestPathMetricsCollector.java#PATH_STATS_TOP_PATH_MAX',
     },
     builtin: honoured('sets how many paths a report lists, for reads and for writes'),
@@ -594,7 +524,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Keeps the last messages between leader and followers, and logs them when a connection breaks.',
-      property: 'zookeeper.messageTracker.Enabled',
       note: 'The key has a capital E.',
       source: 'server/util/MessageTracker.java#MESSAGE_TRACKER_ENABLED',
     },
@@ -611,7 +540,6 @@ export const METRICS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of messages that are kept.',
-      property: 'zookeeper.messageTracker.BufferSize',
       note: 'Only the leader uses the value; followers always keep 10.',
       source: 'server/util/MessageTracker.java#MESSAGE_TRACKER_BUFFER_SIZE',
     },

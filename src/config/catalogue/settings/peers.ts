@@ -19,7 +19,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The longest random delay before an observer reconnects to the leader.',
-      property: 'zookeeper.observer.reconnectDelayMs',
       trade:
         'After an election, many observers do not reconnect at the same time. Each observer is unavailable for longer.',
       note: 'The guide describes a fixed delay. The server waits for a random time below this value.',
@@ -42,7 +41,6 @@ export const PEERS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The longest random delay before a disconnected observer takes part in the exchange of election messages.',
-      property: 'zookeeper.observer.election.DelayMs',
       trade: 'Observers do not add load to the voters during an election.',
       note: 'The guide describes a fixed delay. The server waits for a random time below this value.',
       source: 'server/quorum/Observer.java#waitForObserverElectionDelay',
@@ -64,7 +62,6 @@ export const PEERS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'How long a server waits for votes in an election before it sends its own vote again. The time doubles with each attempt, up to the maximum.',
-      property: 'zookeeper.fastleader.minNotificationInterval',
       trade: 'A lower value can make elections slightly faster. A very low value creates much traffic.',
       source: 'server/quorum/FastLeaderElection.java#MIN_NOTIFICATION_INTERVAL',
     },
@@ -87,7 +84,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The longest time between two election messages.',
-      property: 'zookeeper.fastleader.maxNotificationInterval',
       trade:
         'After a long network failure, servers can wait up to this time before they vote again. A few seconds make recovery faster.',
       source: 'server/quorum/FastLeaderElection.java#MAX_NOTIFICATION_INTERVAL',
@@ -111,7 +107,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.3.2',
       summary: 'The timeout for opening a connection to the election port of another server.',
-      property: 'zookeeper.cnxTimeout',
       trade: 'If a host drops packets, each election round can take up to this time longer.',
       note: 'Apache exits with code 2 if the value is not a number (verified with 3.8.0 and 5s).',
       source: 'server/quorum/QuorumCnxManager.java#QuorumCnxManager',
@@ -131,7 +126,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The read timeout of election connections.',
-      property: 'zookeeper.quorumCnxnTimeoutMs',
       trade: 'With a lower value, the server closes broken connections sooner.',
       note: '0 or a negative value means tickTime x syncLimit.',
       source: 'server/quorum/QuorumPeer.java#createCnxnManager',
@@ -154,6 +148,7 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.10',
       summary: 'The maximum number of threads that open election connections.',
+      property: null,
       trade: 'Relevant only for large ensembles with slow authentication.',
       note: 'The minimum is 20, so the value can only be raised.',
       source: 'server/quorum/QuorumPeer.java#setQuorumCnxnThreadsSize',
@@ -177,7 +172,6 @@ export const PEERS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'How long a new leader waits until a majority accepts its epoch, after one of its voters returned to the election.',
-      property: 'zookeeper.leader.maxTimeToWaitForEpoch',
       trade:
         'With one or two seconds, a failed attempt ends sooner than after initLimit x tickTime. This helps across data centers.',
       note: 'The guide names the key maxTimeToWaitForEpoch, which has no effect in zoo.cfg.',
@@ -199,7 +193,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.0.0',
       summary: 'Whether the leader accepts client connections.',
-      property: 'zookeeper.leaderServes',
       trade:
         'With no, the leader has more time to coordinate writes. This can raise write throughput with more than three voters, but fewer servers answer reads.',
       note: 'Only the word no disables it. Other values, such as false, have no effect.',
@@ -251,7 +244,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The time between two attempts of a follower to connect to the leader.',
-      property: 'zookeeper.leaderConnectDelayDuringRetryMs',
       trade: 'A lower value makes failover faster if the new leader does not listen yet.',
       note: "Not in the administrator's guide.",
       source: 'server/quorum/Learner.java#leaderConnectDelayDuringRetryMs',
@@ -272,7 +264,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'How many followers or observers a server sends a full snapshot to at the same time.',
-      property: 'zookeeper.leader.maxConcurrentSnapSyncs',
       trade:
         'A lower value protects the network and the heap when many servers restart. A higher value makes recovery faster on a fast network.',
       source: 'server/quorum/LearnerMaster.java#MAX_CONCURRENT_SNAPSYNCS',
@@ -300,7 +291,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'How many followers or observers can receive only the missing writes at the same time.',
-      property: 'zookeeper.leader.maxConcurrentDiffSyncs',
       trade: 'The default is rarely a limit. A lower value protects the leader when hundreds of observers reconnect.',
       source: 'server/quorum/LearnerMaster.java#MAX_CONCURRENT_DIFF_SYNCS',
     },
@@ -327,7 +317,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The old name of the snapshot limit, used in release 3.5.',
-      property: 'zookeeper.leader.maxConcurrentSnapshots',
       note: 'Releases from 3.6.0 on ignore it.',
       removedIn: '3.6.0',
       deprecatedBy: 'leader.maxConcurrentSnapSyncs',
@@ -345,7 +334,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The timeout of the snapshot limit, used in release 3.5.',
-      property: 'zookeeper.leader.maxConcurrentSnapshotTimeout',
       note: 'Releases from 3.6.0 on ignore it.',
       removedIn: '3.6.0',
       deprecatedBy: 'leader.maxConcurrentSnapSyncs',
@@ -364,7 +352,6 @@ export const PEERS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'Logs how long each follower takes to acknowledge a write, for every n-th write. 0 or a negative value disables it.',
-      property: 'zookeeper.leader.ackLoggingFrequency',
       note: "Not in the administrator's guide.",
       source: 'server/quorum/Leader.java#ACK_LOGGING_FREQUENCY',
     },
@@ -382,7 +369,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.1',
       summary: 'The leader closes connections to followers in a background thread.',
-      property: 'zookeeper.leader.closeSocketAsync',
       worksWithoutPrefix: true,
       trade: 'Closing a TLS connection can be slow. Without this setting it can delay heartbeats and expire sessions.',
       note: 'Available from 3.7.1; the guide says 3.7.0. The JVM property also works without the prefix "zookeeper.".',
@@ -409,7 +395,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.1',
       summary: 'A follower or observer closes its connection to the leader in a background thread.',
-      property: 'zookeeper.learner.closeSocketAsync',
       worksWithoutPrefix: true,
       trade: 'Closing a TLS connection can be slow. Without this setting it can delay the next election.',
       note: 'Available from 3.7.1; the guide says 3.7.0. The JVM property also works without the prefix "zookeeper.".',
@@ -437,7 +422,6 @@ export const PEERS_SETTINGS = knobRecords([
       since: '3.6.3',
       missingIn: ['3.7.0'],
       summary: 'A follower or observer sends its messages to the leader from a separate thread.',
-      property: 'zookeeper.learner.asyncSending',
       worksWithoutPrefix: true,
       trade: 'A blocked connection to the leader then does not block the whole server. The cost is very low.',
       note: 'Available in 3.6.3 and from 3.7.1; the guide says 3.7.0. The JVM property also works without the prefix "zookeeper.".',
@@ -480,7 +464,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The leader always sends a full snapshot to followers and observers. This is for debugging.',
-      property: 'zookeeper.forceSnapshotSync',
       trade: 'Each reconnect costs as much as the start of an empty server.',
       note: "Not in the administrator's guide.",
       source: 'server/quorum/LearnerHandler.java#FORCE_SNAP_SYNC',
@@ -503,7 +486,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'The leader does not queue requests from followers and observers for its own commit processor.',
-      property: 'zookeeper.forward_learner_requests_to_commit_processor_disabled',
       trade: 'The leader needs less heap and CPU if most writes arrive through other servers.',
       risk: 'Use the same value on all servers.',
       source: 'server/quorum/ProposalRequestProcessor.java#FORWARD_LEARNER_REQUESTS_TO_COMMIT_PROCESSOR_DISABLED',
@@ -520,7 +502,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'A follower does not queue the requests of its observers for its own commit processor.',
-      property: 'zookeeper.follower.skipLearnerRequestToNextProcessor',
       trade: 'Saves memory on followers that serve observers with many writes.',
       source: 'server/quorum/FollowerRequestProcessor.java#SKIP_LEARNER_REQUEST_TO_NEXT_PROCESSOR',
     },
@@ -583,7 +564,6 @@ export const PEERS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'Allows several addresses per server line, separated by |. The server checks which of them it can reach.',
-      property: 'zookeeper.multiAddress.enabled',
       trade: 'The ensemble survives the failure of a network link. Connecting takes longer because of the checks.',
       risk: 'It changes the election protocol. Do not enable it during a rolling upgrade from a release before 3.6.',
       note: 'A line in zoo.cfg is not enough, although the guide suggests it (verified with 3.8.0). Apache refuses to start until -Dzookeeper.multiAddress.enabled=true is also set.',
@@ -616,7 +596,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The timeout of the check which addresses of a server can be reached.',
-      property: 'zookeeper.multiAddress.reachabilityCheckTimeoutMs',
       trade: 'If an address is down, each connection attempt takes up to this time longer.',
       source: 'server/quorum/MultipleAddresses.java#DEFAULT_TIMEOUT',
     },
@@ -632,7 +611,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Whether the server checks addresses (ICMP or TCP echo) before it uses them.',
-      property: 'zookeeper.multiAddress.reachabilityCheckEnabled',
       risk: 'Without checks, the ensemble cannot switch to another network link.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
     },
@@ -647,6 +625,7 @@ export const PEERS_SETTINGS = knobRecords([
       since: '3.8.0',
       summary:
         'For ensembles of two voters: a file whose first character (1 or 0) says whether the remaining server may continue alone.',
+      property: null,
       risk: 'With a wrong answer, both servers can become leader (split brain).',
       note: 'With this setting, Apache ignores group and weight lines.',
       source: 'server/quorum/flexible/QuorumOracleMaj.java#askOracle',
@@ -666,6 +645,7 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The version of the server list. ZooKeeper writes it itself.',
+      property: null,
       note: 'Do not write it into the dynamic file. The server reads it from the file name.',
       source: 'server/quorum/flexible/QuorumMaj.java#QuorumMaj',
     },
@@ -681,7 +661,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.4.11',
       summary: 'SO_KEEPALIVE on election connections.',
-      property: 'zookeeper.tcpKeepAlive',
       trade:
         'Firewalls and NAT do not drop these connections, which are rarely used. An election then does not start with timeouts.',
       source: 'server/quorum/QuorumCnxManager.java#tcpKeepAlive',
@@ -699,7 +678,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'Converts the host names in server lines to canonical names, for Kerberos between servers.',
-      property: 'zookeeper.kerberos.canonicalizeHostNames',
       risk: 'The identity of a server then depends on DNS.',
       source: 'server/quorum/QuorumPeer.java#CONFIG_KEY_KERBEROS_CANONICALIZE_HOST_NAMES',
     },
@@ -714,7 +692,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.3.5',
       summary: 'Changes the first transaction id of a new leader. Only for tests.',
-      property: 'zookeeper.testingonly.initialZxid',
       risk: 'Never use it in production: it breaks the order of transactions.',
       source: 'server/quorum/Leader.java#lead',
     },
@@ -730,7 +707,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.9.4',
       summary: 'Accepts gaps in the log of committed transactions. Only for tests.',
-      property: 'zookeeper.test.allowDiscontinuousProposals',
       risk: 'It hides data loss.',
       source: 'server/ZKDatabase.java#allowDiscontinuousProposals',
     },
@@ -745,7 +721,6 @@ export const PEERS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'The control port of a server for fault injection. Only for tests of ZooKeeper itself.',
-      property: 'zookeeper.controllerPort',
       source: 'server/controller/ControllerServerConfig.java#CONTROLLER_PORT_KEY',
     },
     builtin: notApplicable('apache-internal', 'it is only for tests of Apache ZooKeeper'),

@@ -20,7 +20,6 @@ export const REQUESTS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'How long the server may delay an fsync to collect more writes. With 0, it syncs as soon as no write is waiting.',
-      property: 'zookeeper.flushDelay',
       trade:
         '10 to 20 ms reduce the number of fsyncs. This helps with a slow disk and many clients that write. A single client that waits for each write becomes slower.',
       note: 'It does not reduce durability: the reply still waits for the fsync.',
@@ -56,7 +55,6 @@ export const REQUESTS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'With flushDelay: how long the server waits for the next write before it syncs.',
-      property: 'zookeeper.maxWriteQueuePollTime',
       trade: 'With a lower value, the server syncs earlier if there are few writes.',
       source: 'server/SyncRequestProcessor.java#run',
     },
@@ -88,7 +86,6 @@ export const REQUESTS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of writes after which the server syncs in any case.',
-      property: 'zookeeper.maxBatchSize',
       trade: 'A higher value needs fewer fsyncs under load, but some writes wait longer.',
       note: 'With 0 or less and without flushDelay, the server syncs only when no write is waiting.',
       source: 'server/SyncRequestProcessor.java#shouldFlush',
@@ -130,7 +127,6 @@ export const REQUESTS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of getData replies in the cache. 0 or less disables the cache.',
-      property: 'zookeeper.maxResponseCacheSize',
       trade:
         'Saves CPU time if many clients read the same few znodes. It does not help if all znodes are read equally often.',
       source: 'server/ResponseCache.java#DEFAULT_RESPONSE_CACHE_SIZE',
@@ -167,7 +163,6 @@ export const REQUESTS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of getChildren replies in the cache. 0 or less disables the cache.',
-      property: 'zookeeper.maxGetChildrenResponseCacheSize',
       trade: 'Helps if clients often read long lists of children.',
       source: 'server/ZooKeeperServer.java#GET_CHILDREN_RESPONSE_CACHE_SIZE',
     },
@@ -205,7 +200,6 @@ export const REQUESTS_SETTINGS = knobRecords([
     apache: {
       since: '3.7.0',
       summary: 'Rejects writes that exceed a hard quota. With false, the server only logs them.',
-      property: 'zookeeper.enforceQuota',
       risk: 'With false, quotas do not protect the server.',
       source: 'server/ZooKeeperServer.java#ENFORCE_QUOTA',
     },

@@ -21,6 +21,7 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.3.0',
       summary: 'The shortest session timeout that a client can get.',
+      property: null,
       trade: 'A low value detects failed clients faster, but needs more heartbeats.',
       risk: 'If it is too low, clients lose their sessions and locks during a GC pause.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -42,6 +43,7 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.3.0',
       summary: 'The longest session timeout that a client can get.',
+      property: null,
       trade: 'With a high value, the ephemeral znodes of failed clients remain for longer.',
       note: 'A client that asks for more gets this value, without an error.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -71,7 +73,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The Java class that stores watches. WatchManagerOptimized, in the same package, keeps them as bits.',
-      property: 'zookeeper.watchManagerName',
       trade:
         'The optimized class needs less heap if most connections watch the same paths. It needs more if a path has few watchers, above all with many connections. It removes watches of closed connections later.',
       risk: 'With WatchManagerOptimized, a client that watches the children of a znode can miss its deletion, and nothing is logged. Apache also answers addWatch with error -5. Clients with persistent or recursive watches fail, such as those that use CuratorCache.',
@@ -127,7 +128,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of threads that remove watches of closed connections, with WatchManagerOptimized.',
-      property: 'zookeeper.watcherCleanThreadsNum',
       source: 'server/watch/WatcherCleaner.java#WatcherCleaner',
     },
     builtin: notApplicable(
@@ -146,7 +146,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of closed connections after which their watches are removed.',
-      property: 'zookeeper.watcherCleanThreshold',
       trade: 'A higher value needs less CPU time, but the memory is used for longer.',
       source: 'server/watch/WatcherCleaner.java#WatcherCleaner',
     },
@@ -167,7 +166,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The longest time until watches of closed connections are removed.',
-      property: 'zookeeper.watcherCleanIntervalInSeconds',
       source: 'server/watch/WatcherCleaner.java#WatcherCleaner',
     },
     builtin: notApplicable(
@@ -186,7 +184,6 @@ export const SESSIONS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The number of closed connections with watches above which the server closes connections more slowly. -1 means no limit.',
-      property: 'zookeeper.maxInProcessingDeadWatchers',
       risk: 'Without a limit, the heap can be exhausted if many clients disconnect at once.',
       note: 'The minimum is watcherCleanThreshold x watcherCleanThreadsNum.',
       source: 'server/watch/WatcherCleaner.java#WatcherCleaner',
@@ -215,7 +212,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of elements that are also kept in a hash set, for each set of watches.',
-      property: 'zookeeper.bitHashCacheSize',
       trade: 'Makes it faster to go through short sets.',
       source: 'server/util/BitHashSet.java#BitHashSet',
     },
@@ -308,7 +304,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.4',
       summary: 'Enables TTL znodes.',
-      property: 'zookeeper.extendedTypesEnabled',
       risk: 'Server ids must be 254 or less.',
       note: 'With a larger id, the process stays up but repeats elections forever (verified with 3.8.0 and id 255).',
       source: 'server/EphemeralType.java#validateServerId',
@@ -327,7 +322,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.4',
       summary: 'Reads TTL znodes that release 3.5.3 wrote.',
-      property: 'zookeeper.emulate353TTLNodes',
       risk: 'Server ids must be 127 or less.',
       source: 'server/EphemeralType.java#TTL_3_5_3_EMULATION_PROPERTY',
     },

@@ -24,7 +24,6 @@ export const SNAPSHOT_SETTINGS = knobRecords([
       since: '3.0.0',
       summary:
         'The number of transactions between two snapshots. Each server uses a random number between half of this value and the full value, so that not all write snapshots at once.',
-      property: 'zookeeper.snapCount',
       trade:
         'A low value writes snapshots often, which needs disk and CPU time, but restarts are faster. A high value does the opposite.',
       risk: 'When a follower returns, the leader scans a whole log file while its clients wait, and copies the missed writes from it into its heap. With a high value or large writes, that can stop the leader and then its successor. snapshotSizeFactor=-1 prevents that. Restarts and elections also replay more transactions.',
@@ -75,7 +74,6 @@ export const SNAPSHOT_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The size of the transaction log after which a snapshot is written, if snapCount is not reached first. The server uses a random size between half of this value and the full value.',
-      property: 'zookeeper.snapSizeLimitInKb',
       trade: 'Limits the time of a restart if records are large.',
       risk: 'The default allows log files of 4 GiB. When a follower returns, the leader can copy a whole file into its heap. snapshotSizeFactor=-1 prevents that.',
       note: 'Use -1 to disable the limit, not 0, although the guide allows it. With 0, a standalone server exits at startup with code 0. In an ensemble, the server can no longer log writes (verified with 3.8.0).',
@@ -136,7 +134,6 @@ export const SNAPSHOT_SETTINGS = knobRecords([
       since: '3.5.0',
       summary:
         'How much of the log on disk a leader sends to a server that is behind, as a share of the newest snapshot. Apache does not count the log file that has the position of that server. If the later files are larger, it sends a snapshot. A negative value disables sending from the log on disk.',
-      property: 'zookeeper.snapshotSizeFactor',
       trade: 'A higher value needs less network bandwidth for large data trees, but more disk reads on the leader.',
       risk: 'With five voters or an observer, the leader can send a log that has a gap, and a server then lacks confirmed writes (ZOOKEEPER-2846). The leader also copies all these writes into its heap: no positive value limits the first file, and 0 limits nothing. The value -1 prevents both.',
       note: 'Apache uses 0.33 for values above 1 and for invalid values, and logs a warning. Missing in older guides.',
@@ -183,7 +180,6 @@ export const SNAPSHOT_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'How many recent transactions a server keeps in memory for servers that are behind.',
-      property: 'zookeeper.commitLogCount',
       trade:
         'With a higher value, a follower can be absent for longer without needing a snapshot. Each transaction needs heap.',
       note: 'The minimum is 500. Apache raises lower values.',
@@ -224,7 +220,6 @@ export const SNAPSHOT_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The compression of snapshot files.',
-      property: 'zookeeper.snapshot.compression.method',
       trade:
         'gz gives the smallest files, but needs CPU time for each snapshot and each start. snappy is faster and gives larger files.',
       risk: COMPRESSION_HARM,

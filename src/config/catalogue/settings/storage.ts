@@ -34,6 +34,7 @@ export const STORAGE_SETTINGS = knobRecords([
       since: '3.0.0',
       summary:
         'The folder for snapshots and the myid file, and for the transaction log if dataLogDir is not set. The data is in the subfolder version-2.',
+      property: null,
       trade:
         'Snapshots are written in the background. On the same device as the transaction log, they make writes slower.',
       risk: 'On a temporary file system, the data is lost at a reboot.',
@@ -55,6 +56,7 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.0.0',
       summary: 'The folder for the transaction log.',
+      property: null,
       trade:
         'The most important storage setting. Each write waits for an fsync here, so a separate, fast device gives the lowest write latency.',
       risk: 'If you change the path, also move the log files. Otherwise transactions are missing. Apache refuses to start if it finds snapshots in the log folder, or logs in the snapshot folder.',
@@ -77,7 +79,6 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.0.0',
       summary: 'The step by which the transaction log file grows.',
-      property: 'zookeeper.preAllocSize',
       trade:
         'With preallocation, most fsyncs do not need to update the file size, which makes them faster. A large step wastes disk space if snapCount is low. 0 or less disables preallocation.',
       note: 'A whole number of KiB. Apache ignores other values, such as 64M, and logs a warning (verified with 3.8.0).',
@@ -119,7 +120,6 @@ export const STORAGE_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The size at which a new transaction log file starts, in addition to snapshots. 0 or less disables the limit.',
-      property: 'zookeeper.txnLogSizeLimitInKb',
       trade:
         'When a follower returns, the leader scans one log file and can copy all of it into its heap. A limit bounds that pause and that heap, but followers get whole snapshots more often.',
       risk: 'With five voters or an observer, a short absence can then lose confirmed writes (ZOOKEEPER-2846), unless snapshotSizeFactor is -1. Below preAllocSize, each write starts a new file, which is very slow. Use at least twice preAllocSize.',
@@ -187,7 +187,6 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.0.0',
       summary: 'Whether writes are synced to disk (fsync) before they are acknowledged.',
-      property: 'zookeeper.forceSync',
       trade: 'With no, writes are much faster on slow disks.',
       risk: 'With no, a power failure can lose acknowledged writes. The ensemble can also elect a leader that lacks them.',
       note: 'Only the word no disables it. Other values, such as false and 0, have no effect.',
@@ -229,7 +228,6 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.3.4',
       summary: 'Logs a warning if one fsync of the transaction log takes longer.',
-      property: 'zookeeper.fsync.warningthresholdms',
       worksWithoutPrefix: true,
       trade: 'Affects only the log. With 20 to 100 ms, you notice a slow disk early.',
       note: 'The guide lists it as a JVM property only, but a line in zoo.cfg also works from 3.4.9 and 3.5.2 on. The JVM property also works without the prefix "zookeeper.".',
@@ -250,7 +248,6 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'Creates missing data folders at startup.',
-      property: 'zookeeper.datadir.autocreate',
       risk: 'With true, a typing error in dataDir starts an empty server, which may join the ensemble and win an election.',
       note: 'With false, the server exits with code 3 if a folder is missing.',
       source: 'server/persistence/FileTxnSnapLog.java#ZOOKEEPER_DATADIR_AUTOCREATE',
@@ -274,7 +271,6 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Whether a server with an empty data folder may vote.',
-      property: 'zookeeper.db.autocreate',
       risk: 'With true, a server that lost its disk votes as if its data were complete. This can lose acknowledged writes. In production, set false, and create the file "initialize" only for the first start: in dataLogDir, or in dataDir if dataLogDir is not set.',
       source: 'server/persistence/FileTxnSnapLog.java#ZOOKEEPER_DB_AUTOCREATE',
     },
@@ -302,6 +298,7 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.4.0',
       summary: 'How many snapshots the purge job keeps, with the logs that belong to them.',
+      property: null,
       trade: 'More snapshots only need more disk space.',
       note: 'The minimum is 3. Apache logs a warning for lower values and uses 3.',
       source: 'server/quorum/QuorumPeerConfig.java#parseProperties',
@@ -328,6 +325,7 @@ export const STORAGE_SETTINGS = knobRecords([
       since: '3.4.0',
       summary:
         'The time between two runs of the job that deletes old snapshots and logs. The first run is at startup. 0 or less disables the job.',
+      property: null,
       trade:
         'A short interval needs less disk space, and with 0 the disk fills up. The job briefly uses the same disk as the transaction log.',
       risk: 'Without the job, snapshots and logs fill the disk. A full disk stops the server.',
@@ -352,7 +350,6 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.5.6',
       summary: 'Accepts a data folder that has transaction logs but no snapshot.',
-      property: 'zookeeper.snapshot.trust.empty',
       risk: 'With true, the server starts even if its snapshots are lost. Use it only for a single upgrade from 3.4.',
       source: 'server/persistence/FileTxnSnapLog.java#ZOOKEEPER_SNAPSHOT_TRUST_EMPTY',
     },
@@ -398,7 +395,6 @@ export const STORAGE_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'Keeps a checksum of the data tree and stores it with each transaction and snapshot. The server reports differences.',
-      property: 'zookeeper.digest.enabled',
       trade: 'Each write needs slightly more CPU.',
       risk: 'With false, nobody notices if the data of the servers differs.',
       source: 'server/ZooKeeperServer.java#ZOOKEEPER_DIGEST_ENABLED',
@@ -433,7 +429,6 @@ export const STORAGE_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'Stores the ephemeral znodes of a session in the transaction that closes it. After a restart, the server deletes exactly these.',
-      property: 'zookeeper.closeSessionTxn.enabled',
       risk: 'With false, ephemeral znodes of closed sessions can remain after a crash.',
       note: "Not in the administrator's guide.",
       source: 'server/ZooKeeperServer.java#CLOSE_SESSION_TXN_ENABLED',
@@ -458,7 +453,6 @@ export const STORAGE_SETTINGS = knobRecords([
     apache: {
       since: '3.9.0',
       summary: 'Stores the last transaction id in each snapshot, so that a restored server continues exactly there.',
-      property: 'zookeeper.serializeLastProcessedZxid.enabled',
       risk: 'The snapshot and restore commands of the AdminServer need it.',
       source: 'server/ZooKeeperServer.java#ZOOKEEPER_SERIALIZE_LAST_PROCESSED_ZXID_ENABLED',
     },
@@ -512,7 +506,6 @@ export const STORAGE_SETTINGS = knobRecords([
       since: '3.5.7',
       summary:
         'Additional bytes, on top of jute.maxbuffer, for data that the server adds to a request before it stores it.',
-      property: 'zookeeper.jute.maxbuffer.extrasize',
       risk: 'If it is too low, the server can write a transaction that it cannot read back.',
       note: 'The minimum is 1024. Apache raises lower values.',
       source: 'zookeeper-jute/src/main/java/org/apache/jute/BinaryInputArchive.java#extraMaxBuffer',

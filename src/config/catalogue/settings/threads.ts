@@ -17,7 +17,6 @@ export const THREADS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The number of threads that wait for data from clients.',
-      property: 'zookeeper.nio.numSelectorThreads',
       trade: 'One thread is enough for hundreds of clients. Use more for thousands of busy connections.',
       note: 'With 0, Apache refuses to start. The guide lists it as a JVM property only, but a line in zoo.cfg also works, without the prefix "zookeeper.". CPU limits of a container change the default.',
       source: 'server/NIOServerCnxnFactory.java#configure',
@@ -50,7 +49,6 @@ export const THREADS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The number of threads that read requests and send replies. With 0, the selector threads do this.',
-      property: 'zookeeper.nio.numWorkerThreads',
       trade: 'Limits how many requests are read and answered in parallel. Keep at least 2.',
       note: 'These threads also answer four-letter commands, and each waits until its client has read the whole answer. The setting has no effect with Netty.',
       source: 'server/NIOServerCnxnFactory.java#configure',
@@ -94,7 +92,6 @@ export const THREADS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'How long the server waits for its worker threads when it stops.',
-      property: 'zookeeper.nio.shutdownTimeout',
       note: "Not in the administrator's guide.",
       source: 'server/NIOServerCnxnFactory.java#ZOOKEEPER_NIO_SHUTDOWN_TIMEOUT',
     },
@@ -112,7 +109,6 @@ export const THREADS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'The number of threads that process reads in parallel. With 0, a single thread does this.',
-      property: 'zookeeper.commitProcessor.numWorkerThreads',
       trade:
         'The most important setting for read throughput on machines with many cores. All requests of one session use the same thread.',
       note: 'No effect in standalone mode.',
@@ -156,7 +152,6 @@ export const THREADS_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The maximum number of reads that are processed before writes are applied. With a negative value, the server switches at each local write if committed writes are waiting.',
-      property: 'zookeeper.commitProcessor.maxReadBatchSize',
       trade: 'Any value from 0 on lets reads pass writes that are already committed. Do not set it.',
       note: 'The leader treats a sync of its own clients as a read. Followers, observers and a standalone server are not affected.',
       source: 'server/quorum/CommitProcessor.java#initBatchSizes',
@@ -197,7 +192,6 @@ export const THREADS_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The maximum number of writes that are applied before reads are processed.',
-      property: 'zookeeper.commitProcessor.maxCommitBatchSize',
       trade: 'For many writes, raise it to about the number of servers or slightly more. Reads are then slower.',
       note: 'With 0 or less, the server repeats elections forever while the process stays up (verified with 3.8.0).',
       source: 'server/quorum/CommitProcessor.java#initBatchSizes',
@@ -234,7 +228,6 @@ export const THREADS_SETTINGS = knobRecords([
     apache: {
       since: '3.5.0',
       summary: 'How long the server waits for its read threads when it changes its role.',
-      property: 'zookeeper.commitProcessor.shutdownTimeout',
       trade: 'If threads hang, failover takes up to this time longer.',
       source: 'server/quorum/CommitProcessor.java#start',
     },

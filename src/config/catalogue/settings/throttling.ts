@@ -20,7 +20,6 @@ export const THROTTLING_SETTINGS = knobRecords([
       since: '3.0.0',
       summary:
         'The number of requests in progress above which a server stops reading from connections that already have a request in progress.',
-      property: 'zookeeper.globalOutstandingLimit',
       trade:
         'A higher value allows more throughput with asynchronous clients. A lower value saves heap and keeps latency low.',
       risk: 'With a very high value, many writes at once can exhaust the heap.',
@@ -65,7 +64,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The maximum number of requests in progress. Further requests wait. 0 disables the limit.',
-      property: 'zookeeper.request_throttle_max_requests',
       trade: 'Unlike globalOutstandingLimit, this limit is strict. It keeps latency stable under overload.',
       source: 'server/RequestThrottler.java#maxRequests',
     },
@@ -116,7 +114,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'How long the throttle waits before it checks again whether a request can continue.',
-      property: 'zookeeper.request_throttle_stall_time',
       trade: 'A lower value reacts faster but needs more CPU time.',
       source: 'server/RequestThrottler.java#stallTime',
     },
@@ -135,7 +132,6 @@ export const THROTTLING_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'Under throttling, drops requests that are too old or whose client is gone, and closes their connections.',
-      property: 'zookeeper.request_throttle_drop_stale',
       trade: 'Saves useless work under overload.',
       note: 'The guide names the JVM property without the prefix "zookeeper."; the server needs the prefix.',
       source: 'server/RequestThrottler.java#dropStaleRequests',
@@ -163,7 +159,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Treats a request as stale if it waited longer than its session timeout.',
-      property: 'zookeeper.request_stale_latency_check',
       source: 'server/Request.java#staleLatencyCheck',
     },
     builtin: honoured('a waiting request is stale if it has waited longer than the timeout of its session'),
@@ -187,7 +182,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'Treats a request as stale if its connection is closed.',
-      property: 'zookeeper.request_stale_connection_check',
       source: 'server/Request.java#staleConnectionCheck',
     },
     builtin: honoured('a waiting request is stale if its connection is closed'),
@@ -204,7 +198,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'How long the throttle may need to finish waiting requests when the server stops.',
-      property: 'zookeeper.request_throttler.shutdownTimeout',
       trade: 'Under overload, a change of role takes up to this time longer.',
       source: 'server/RequestThrottler.java#SHUTDOWN_TIMEOUT',
     },
@@ -224,7 +217,6 @@ export const THROTTLING_SETTINGS = knobRecords([
       since: '3.7.0',
       summary:
         'Requests that wait longer than this in the throttle fail with a "throttled" error. 0 disables the limit.',
-      property: 'zookeeper.throttled_op_wait_time',
       trade: 'Limits the waiting time under overload. Clients must handle the error.',
       source: 'server/ZooKeeperServer.java#throttledOpWaitTime',
     },
@@ -263,7 +255,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The size from which a request counts as large. -1 disables the check.',
-      property: 'zookeeper.largeRequestThreshold',
       note: '0 and other negative values mean -1.',
       source: 'server/ZooKeeperServer.java#setLargeRequestThreshold',
     },
@@ -290,7 +281,6 @@ export const THROTTLING_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The maximum total size of large requests in progress. The server closes the connection of the next large request.',
-      property: 'zookeeper.largeRequestMaxBytes',
       risk: 'Protects the heap against many large writes. No effect without largeRequestThreshold.',
       source: 'server/ZooKeeperServer.java#setLargeRequestMaxBytes',
     },
@@ -318,7 +308,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.9.7',
       summary: 'The maximum number of operations in one read-only multi. With 0 or less there is no limit.',
-      property: 'zookeeper.multiRead.maxOps',
       risk: 'A larger request fails with BadArguments. Earlier releases have no limit.',
       source: 'server/ZooKeeperServer.java',
     },
@@ -338,7 +327,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.9.7',
       summary: 'The maximum size of the reply to one read-only multi.',
-      property: 'zookeeper.multiRead.maxResponseBytes',
       risk: 'Protects the heap against one very large reply. Earlier releases have no limit.',
       source: 'server/ZooKeeperServer.java',
     },
@@ -360,7 +348,6 @@ export const THROTTLING_SETTINGS = knobRecords([
       since: '3.6.0',
       summary:
         'The maximum number of tokens for new connections. Each connection takes a token; without a token it is rejected. 0 disables the throttle.',
-      property: 'zookeeper.connection_throttle_tokens',
       trade: 'Spreads the creation of sessions after a failover. Each new session is a write on the ensemble.',
       note: 'With connection_throttle_weight_enabled, the value is multiplied by the weight of a global session.',
       source: 'server/BlueThrottle.java#CONNECTION_THROTTLE_TOKENS',
@@ -396,7 +383,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The interval at which tokens are added.',
-      property: 'zookeeper.connection_throttle_fill_time',
       source: 'server/BlueThrottle.java#CONNECTION_THROTTLE_FILL_TIME',
     },
     builtin: honoured('sets how often tokens are added'),
@@ -413,7 +399,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of tokens that are added per interval. The rate is fill_count / fill_time.',
-      property: 'zookeeper.connection_throttle_fill_count',
       source: 'server/BlueThrottle.java#CONNECTION_THROTTLE_FILL_COUNT',
     },
     builtin: honoured('sets how many tokens are added per connection_throttle_fill_time'),
@@ -431,7 +416,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The interval at which the probability of rejecting a connection changes. -1 disables random rejection.',
-      property: 'zookeeper.connection_throttle_freeze_time',
       source: 'server/BlueThrottle.java#CONNECTION_THROTTLE_FREEZE_TIME',
     },
     builtin: honoured(
@@ -451,7 +435,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'By how much the probability of rejection rises when there are no tokens.',
-      property: 'zookeeper.connection_throttle_drop_increase',
       source: 'server/BlueThrottle.java#CONNECTION_THROTTLE_DROP_INCREASE',
     },
     builtin: honoured('sets by how much the probability of rejection rises in each step while there are no tokens'),
@@ -469,7 +452,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'By how much the probability of rejection falls when there are enough tokens again.',
-      property: 'zookeeper.connection_throttle_drop_decrease',
       source: 'server/BlueThrottle.java#CONNECTION_THROTTLE_DROP_DECREASE',
     },
     builtin: honoured('sets by how much the probability of rejection falls in each step'),
@@ -487,7 +469,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The share of tokens above which the probability of rejection falls.',
-      property: 'zookeeper.connection_throttle_decrease_ratio',
       source: 'server/BlueThrottle.java#CONNECTION_THROTTLE_DECREASE_RATIO',
     },
     builtin: honoured('sets the share of tokens that can be missing while the probability of rejection falls'),
@@ -502,7 +483,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'New, renewed and local sessions take different numbers of tokens.',
-      property: 'zookeeper.connection_throttle_weight_enabled',
       source: 'server/BlueThrottle.java#WEIGHED_CONNECTION_THROTTLE',
     },
     builtin: honoured('new, renewed and local sessions take different numbers of tokens'),
@@ -518,7 +498,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of tokens for a new replicated session.',
-      property: 'zookeeper.connection_throttle_global_session_weight',
       note: 'At least the weight of a local session.',
       source: 'server/BlueThrottle.java#GLOBAL_SESSION_WEIGHT',
     },
@@ -537,7 +516,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of tokens for a local session.',
-      property: 'zookeeper.connection_throttle_local_session_weight',
       source: 'server/BlueThrottle.java#LOCAL_SESSION_WEIGHT',
     },
     builtin: honoured('sets the tokens for a new local session, if weights are enabled'),
@@ -553,7 +531,6 @@ export const THROTTLING_SETTINGS = knobRecords([
     apache: {
       since: '3.6.0',
       summary: 'The number of tokens for a client that reconnects.',
-      property: 'zookeeper.connection_throttle_renew_session_weight',
       note: 'At least the weight of a local session.',
       source: 'server/BlueThrottle.java#RENEW_SESSION_WEIGHT',
     },
