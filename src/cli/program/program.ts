@@ -1,22 +1,20 @@
 import { Command, Option } from 'commander'
 
-import { addAgentCommand } from './agent-command.ts'
-import { addDoctorCommand } from './doctor-command.ts'
-import { addFileCommands } from './file-commands.ts'
-import { addFsckCommand } from './fsck-command.ts'
+import type { ExitCode } from '../shell/failure.ts'
+import type { Shell } from '../shell/shell.ts'
+import { addCommands } from './commands.ts'
 import { addFormatFlag } from './format-flag.ts'
 import { addHelp } from './help.ts'
-import { addHostsCommand } from './hosts-command.ts'
-import { addMeasureCommands } from './measure-commands.ts'
-import type { ProgramContext, ProgramOptions } from './program-context.ts'
-import { addRunCommands } from './run-commands.ts'
-import { addServerCommands } from './server-commands.ts'
-import { addTuneCommands } from './tune-commands.ts'
 import { operandOf } from './typed-words.ts'
-import { addVerifyCommand } from './verify-command.ts'
-import { addWorkloadCommand } from './workload-command.ts'
 
 const HELP_COLUMNS_MAX = 100
+
+interface ProgramOptions {
+  readonly shell: Shell
+  readonly version: string
+  /** Gets the exit code of the command that ran. */
+  readonly onDone: (code: ExitCode) => void
+}
 
 /**
  * All commands and flags. An action imports the code of its command only when it runs, so that help and usage errors
@@ -40,18 +38,7 @@ export function buildProgram({ shell, version, onDone }: ProgramOptions, hasFull
     })
     .usage('<command> [options]')
 
-  const context: ProgramContext = { program, shell, onDone }
-  addMeasureCommands(context)
-  addVerifyCommand(context)
-  addTuneCommands(context)
-  addFileCommands(context)
-  addDoctorCommand(context)
-  addServerCommands(context)
-  addHostsCommand(context)
-  addFsckCommand(context)
-  addWorkloadCommand(context)
-  addAgentCommand(context)
-  addRunCommands(context)
+  addCommands(program, shell, onDone)
   program
     .command('completion')
     .description('Print a completion script for your shell.')
