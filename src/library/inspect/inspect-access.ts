@@ -2,6 +2,7 @@
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { isClusterAddress } from '../../config/formats/cluster-address.ts'
+import { adminPortsAt } from '../../harness/ensemble/remote/admin-ports.ts'
 import { readAccessFlags } from '../../plan/profiles/remote-flags.ts'
 import { readAccess } from '../../harness/ensemble/remote/remote-access.ts'
 import { reportsOf, type AskOptions, type ServerReport } from '../../harness/ensemble/remote/server-report.ts'
@@ -30,12 +31,12 @@ export async function inspectAccess(given: InspectFlags, caller: Caller): Promis
   const access = readAccessFlags(flags, problems)
   throwProblems(problems)
   const inputs = accessInputs(flags.from ?? [])
+  const connect = question === 'files' || question === 'znodes' ? '' : (flags.connect ?? '')
   const ask = {
     tls: readAccess({ ...access, authFile: null, saslFile: null }).tls,
     timeoutMs: TIMEOUT_MS,
-    adminPort: access.adminPort,
+    ...(connect === '' ? { adminPort: access.adminPort } : adminPortsAt(connect, access)),
   }
-  const connect = question === 'files' || question === 'znodes' ? '' : (flags.connect ?? '')
   const asked = withReports(connect, ask, caller, (reports, routed) =>
     answer(question, { ...inputs, caller }, reports, routed),
   )

@@ -3,6 +3,7 @@ import { untilAborted } from '../../base/io/until-aborted.ts'
 import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs } from '../../base/kernel/quantity.ts'
 import { isClusterAddress } from '../../config/formats/cluster-address.ts'
+import { adminPortsAt } from '../../harness/ensemble/remote/admin-ports.ts'
 import { readAccessFlags } from '../../plan/profiles/remote-flags.ts'
 import { areServing, areServingAmong, canStop, type ServerAccess } from '../../harness/ensemble/can-stop/can-stop.ts'
 import type { DiskWatch } from '../../harness/ensemble/can-stop/disk-watch.ts'
@@ -51,7 +52,7 @@ async function askUntilYes<Verdict extends Pick<StopVerdict, 'reasons'>>(
   throwProblems(problems)
   const options = {
     access: readAccess(access),
-    adminPort: access.adminPort,
+    admin: adminPortsAt(connect, access),
     caller,
     onGap: waitMs > 0 ? 'warn' : 'refuse',
   } as const

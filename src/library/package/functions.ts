@@ -6,7 +6,7 @@ import type { DoctorDocument } from '../../tools/doctor/diagnosis.ts'
 import type { BenchFlags, CompareFlags, DoctorFlags, LintFlags, RecommendFlags } from '../call/options.ts'
 import type { Recommended } from '../recommend/recommendation-output.ts'
 import { operandsOf, type OptionTable } from './option-flags.ts'
-import { BOOLEAN, BYTES, MS, NUMBER, oneOf, PERCENT, SWITCH, TEXT, TEXTS, TREE } from './option-kinds.ts'
+import { BOOLEAN, BYTES, MS, NUMBER, NUMBERS, oneOf, PERCENT, SWITCH, TEXT, TEXTS, TREE } from './option-kinds.ts'
 import type {
   BenchOptions,
   CompareOptions,
@@ -17,7 +17,7 @@ import type {
 } from './options.ts'
 import { call } from './program-call.ts'
 
-const ACCESS = { adminPort: NUMBER, metricsPort: NUMBER, tls: SWITCH, tlsCa: TEXT, tlsCert: TEXT, tlsKey: TEXT }
+const ACCESS = { adminPort: NUMBERS, metricsPort: NUMBER, tls: SWITCH, tlsCa: TEXT, tlsCert: TEXT, tlsKey: TEXT }
 
 const RUN = {
   ...ACCESS,

@@ -15,6 +15,14 @@ export const PERCENT = numberIn('%')
 /** The result repeats some sizes in commands for people. */
 export const BYTES: OptionKind = { ...NUMBER, toFlag: (value) => (isAmount(value) ? sizeArgument(value) : null) }
 
+export const NUMBERS: OptionKind = {
+  expected: 'a number of at least 0, or an array of such numbers',
+  toFlag: (value) => {
+    const all = [value].flat()
+    return all.length > 0 && all.every(isAmount) ? all.join() : null
+  },
+}
+
 export const TEXT: OptionKind = { expected: 'a string', toFlag: (value) => (isText(value) ? value : null) }
 
 export const TEXTS: OptionKind = {

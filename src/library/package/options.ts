@@ -30,8 +30,8 @@ export interface CallOptions {
 
 /** How to reach running servers. */
 interface AccessOptions {
-  /** Port of the AdminServer. */
-  readonly adminPort?: number
+  /** Port of the AdminServer, or one port for each server, in their order. */
+  readonly adminPort?: number | readonly number[]
   /** Port of Prometheus metrics, for servers that do not allow `mntr`. */
   readonly metricsPort?: number
   /** Use TLS with Node's default CA certificates. */

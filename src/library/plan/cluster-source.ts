@@ -3,6 +3,7 @@ import { isatty } from 'node:tty'
 import { writeOutputFile } from '../../base/io/output-file.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { isClusterAddress, parseClusterAddress } from '../../config/formats/cluster-address.ts'
+import type { AdminPorts } from '../../harness/ensemble/remote/admin-ports.ts'
 import { ADMIN_PORT, METRICS_PORT } from '../../plan/profiles/remote-flags.ts'
 import type { ServerAccess } from '../../harness/ensemble/can-stop/can-stop.ts'
 import { serversAt } from '../../harness/ensemble/can-stop/server-access.ts'
@@ -177,8 +178,8 @@ async function openClientPorts(
 
 interface MemberOptions {
   readonly access: ReadAccess
-  /** Absent or null: do not ask the AdminServer. */
-  readonly adminPort?: number | null
+  /** Absent: do not ask the AdminServer. */
+  readonly admin?: AdminPorts
   readonly caller: Caller
   /** `refuse`: a pod without a forward must not count as a dead server. */
   readonly onGap: 'warn' | 'refuse'
@@ -187,17 +188,17 @@ interface MemberOptions {
 /** Asks the servers of a connect string or of Kubernetes. It finds the pods anew, because a rollout replaces them. */
 export async function askMembers<Answer>(
   connect: string,
-  { access, adminPort = null, caller, onGap }: MemberOptions,
+  { access, admin, caller, onGap }: MemberOptions,
   ask: (servers: ServerAccess<string>) => Promise<Answer>,
 ): Promise<Answer> {
-  if (!isClusterAddress(connect)) return await ask(serversAt(connect, access, adminPort))
+  if (!isClusterAddress(connect)) return await ask(serversAt(connect, access, admin ?? null))
   const ensemble = await presentEnsemble(connect, caller)
   using forwards = new Forwards(ensemble)
   const { endpoints, gaps } = await openClientPorts(ensemble, forwards, access.tls !== null)
   if (gaps[0] !== undefined && onGap === 'refuse') throw noForward(connect, gaps[0])
   for (const note of gapNotes(gaps)) caller.progress.note(note)
-  const podPort = declaredPorts(ensemble, { adminPort }).adminPort ?? adminPort
-  return await ask(serversAt(endpoints.map(endpointText).join(), access, podPort, forwards.route))
+  const ofPods = admin === undefined ? null : { ...admin, ...declaredPorts(ensemble, admin) }
+  return await ask(serversAt(endpoints.map(endpointText).join(), access, ofPods, forwards.route))
 }
 
 export function noForward(where: string, { pod, why, fix }: Gap): ZktuneError {

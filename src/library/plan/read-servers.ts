@@ -2,6 +2,7 @@
 import { untilAborted } from '../../base/io/until-aborted.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { isClusterAddress } from '../../config/formats/cluster-address.ts'
+import { adminPortsAt } from '../../harness/ensemble/remote/admin-ports.ts'
 import type { RemoteAccess } from '../../plan/model/engine.ts'
 import type { Counters } from '../../harness/ensemble/answers/server-answer.ts'
 import { readAccess } from '../../harness/ensemble/remote/remote-access.ts'
@@ -65,8 +66,8 @@ export async function readServers(
   { metricsPort = null, allowsGaps = false, ...length }: ReadingOptions,
 ): Promise<ReadServers> {
   const { progress, signal } = caller
-  const { adminPort } = access
-  const ask: AskOptions = { tls: readAccess(access).tls, timeoutMs: ASK_TIMEOUT_MS, adminPort, metricsPort }
+  const admin = adminPortsAt(connect, access)
+  const ask: AskOptions = { tls: readAccess(access).tls, timeoutMs: ASK_TIMEOUT_MS, ...admin, metricsPort }
   const ensemble = isClusterAddress(connect) ? await ensembleAt(connect, caller) : null
   progress.show({ phase: `querying ${connect}`, totalMs: null, opsPerSecond: null })
   if (ensemble === null)

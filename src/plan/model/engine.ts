@@ -25,8 +25,10 @@ export interface RemoteAccess {
   readonly authFile: string | null
   /** A file with the SASL login; null or absent: no SASL. */
   readonly saslFile?: string | null
-  /** AdminServer port of all servers. */
+  /** AdminServer port of all servers, or the first of `adminPorts`. */
   readonly adminPort: number
+  /** One AdminServer port for each server, in their order; absent if one port is given. */
+  readonly adminPorts?: readonly number[]
 }
 
 export interface PlannedRemote {

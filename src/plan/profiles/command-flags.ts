@@ -93,7 +93,10 @@ export function workloadFlags(plan: RunPlan): Flags {
 }
 
 /** The flags that reach running servers. */
-export function connectFlags({ connect, access: { tls, authFile, saslFile, adminPort } }: PlannedRemote): Flags {
+export function connectFlags({
+  connect,
+  access: { tls, authFile, saslFile, adminPort, adminPorts },
+}: PlannedRemote): Flags {
   return {
     '--connect': connect,
     '--tls': tls !== null,
@@ -104,7 +107,7 @@ export function connectFlags({ connect, access: { tls, authFile, saslFile, admin
     '--no-tls-verify-host': tls?.verifiesHost === false,
     '--auth-file': authFile,
     '--sasl-file': saslFile,
-    '--admin-port': adminPort === ADMIN_PORT ? null : adminPort,
+    '--admin-port': adminPorts?.join() ?? (adminPort === ADMIN_PORT ? null : adminPort),
   }
 }
 

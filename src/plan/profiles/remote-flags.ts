@@ -59,16 +59,21 @@ export function accessFlagsOf(flags: AccessFlags): Readonly<Record<string, strin
 }
 
 export function readAccessFlags(flags: AccessFlags, problems: Problem[]): RemoteAccess {
-  const { adminPort } = flags
+  const tls = readTls(flags, problems)
+  const ports = gather(problems, () => adminPortsIn(flags.adminPort ?? String(ADMIN_PORT))) ?? []
   return {
-    tls: readTls(flags, problems),
+    tls,
     authFile: flags.authFile ?? null,
     saslFile: flags.saslFile ?? null,
-    adminPort:
-      (adminPort === undefined
-        ? null
-        : gather(problems, () => parseCount(adminPort, { where: '--admin-port', min: 1, max: 65_535 }))) ?? ADMIN_PORT,
+    adminPort: ports[0] ?? ADMIN_PORT,
+    ...(ports.length > 1 && { adminPorts: ports }),
   }
+}
+
+function adminPortsIn(text: string): readonly number[] {
+  // The comma of 8,080 groups digits.
+  const ports = /^\d\d?,\d{3}$/.test(text) ? [text] : text.split(',')
+  return ports.map((port) => parseCount(port.trim(), { where: '--admin-port', min: 1, max: 65_535 }))
 }
 
 function readTls(flags: AccessFlags, problems: Problem[]): RemoteTls | null {

@@ -141,7 +141,7 @@ export const TLS_FLAGS = [
   flag('--no-tls-verify-host', 'accept a certificate for another host name'),
 ]
 
-export const ADMIN_PORT_FLAG = flag('--admin-port <number>', 'AdminServer port (default: 8080)')
+export const ADMIN_PORT_FLAG = flag('--admin-port <ports>', 'AdminServer port, or one for each server (default: 8080)')
 
 export const METRICS_PORT_FLAG = flag(
   '--metrics-port <number>',

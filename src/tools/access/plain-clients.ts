@@ -1,5 +1,6 @@
 /** Who would be locked out? A server lists only the connections of the port that gets the question. */
 import { connectionsIn, type Connection } from '../../harness/ensemble/answers/connections.ts'
+import { adminPortOf } from '../../harness/ensemble/remote/admin-ports.ts'
 import { askWord, pageAt, type AskOptions, type ServerReport } from '../../harness/ensemble/remote/server-report.ts'
 import { answerOf, unanswered, type Answer, type PlainClient } from './access-answer.ts'
 import { NO_SERVERS, otherPort, ownsAdminServer, silenceText, unnamedMembers } from './server-ports.ts'
@@ -52,7 +53,8 @@ async function listOf(
   const text = plain.kind === 'open' ? await askWord(plain.endpoint, 'cons', { ...ask, tls: null }).catch(() => '') : ''
   // A whole list has the connection that asks, and ends with an empty line.
   if (text.includes('](queued=') && /\n\r?\n$/.test(text)) return connectionsIn(text)
-  if (!ownsAdminServer(report, all) || ask.adminPort === null) return null
-  const list = PLAIN_LIST.exec(await pageAt({ host, port: ask.adminPort }, '/commands/connections', ask))?.[1]
+  const adminPort = adminPortOf(report, ask)
+  if (!ownsAdminServer(report, all) || adminPort === null) return null
+  const list = PLAIN_LIST.exec(await pageAt({ host, port: adminPort }, '/commands/connections', ask))?.[1]
   return list === undefined ? null : connectionsIn(list)
 }

@@ -44,8 +44,9 @@ export function otherPort(
 
 /** Several servers on one host cannot all have the AdminServer at one port. */
 export function ownsAdminServer(report: ServerReport, all: readonly ServerReport[]): boolean {
-  const { hasAdminServer, settingsFrom, host } = report
-  return hasAdminServer && (settingsFrom === 'conf' || all.every((other) => other === report || other.host !== host))
+  const { hasAdminServer, hasOwnAdminPort, settingsFrom, host } = report
+  const isAlone = all.every((other) => other === report || other.host !== host)
+  return hasAdminServer && (settingsFrom === 'conf' || hasOwnAdminPort === true || isAlone)
 }
 
 export function silenceText({ endpoint, notes, isTlsFailure }: ServerReport): string {

@@ -5,6 +5,7 @@ import { alertOf } from '../../base/io/tls-error.ts'
 import { isKnownTo } from '../../config/catalogue/known-since.ts'
 import { exactRelease } from '../../config/catalogue/release.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
+import { adminPortOf } from '../../harness/ensemble/remote/admin-ports.ts'
 import { DIRECT } from '../../harness/ensemble/remote/route.ts'
 import type { AskOptions, ServerReport } from '../../harness/ensemble/remote/server-report.ts'
 import { readRoot, type Attempt } from '../../harness/ensemble/remote/single-request.ts'
@@ -89,16 +90,17 @@ function gapsOf(server: TriedServer): readonly string[] {
 }
 
 /** Source: Commands.SnapshotCommand and RestoreCommand, which check only the ACL of the root. */
-function adminServerNotes(reports: readonly ServerReport[], { adminPort, route }: AskOptions): readonly string[] {
+function adminServerNotes(reports: readonly ServerReport[], ask: AskOptions): readonly string[] {
   // A forward also reaches a port on the loopback address.
-  const open = route === undefined ? reports.filter(({ hasAdminServer }) => hasAdminServer) : []
+  const open = ask.route === undefined ? reports.filter(({ hasAdminServer }) => hasAdminServer) : []
   if (open.length === 0) return []
   const hasData = open.some(({ version, properties }) => {
     const release = exactRelease(version?.split('-')[0] ?? '')
     const hasCommand = release === null || isKnownTo('admin.snapshot.enabled', release)
     return hasCommand && properties?.get('zookeeper.admin.snapshot.enabled') !== 'false'
   })
-  const places = [...new Set(open.map(({ host }) => endpointText({ host, port: adminPort ?? 0 })))].join(', ')
+  const addresses = open.map((report) => endpointText({ host: report.host, port: adminPortOf(report, ask) ?? 0 }))
+  const places = [...new Set(addresses)].join(', ')
   const data = hasData ? ' Anyone can download all data there, unless the root znode has an ACL.' : ''
   return [`The AdminServer answers without a login on ${places}.${data} Fix: Set admin.serverAddress=127.0.0.1.`]
 }

@@ -6,6 +6,7 @@ import { endpointText, parseConnectString, type Endpoint } from '../../../protoc
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 import { answerOf } from '../answers/server-answer.ts'
 import { askServer } from '../four-letter-word.ts'
+import { adminPortOf, type AdminPorts } from '../remote/admin-ports.ts'
 import { realClient } from '../remote/real-client.ts'
 import type { ReadAccess } from '../remote/remote-access.ts'
 import { DIRECT, type Route } from '../remote/route.ts'
@@ -20,11 +21,11 @@ const TIMEOUT_MS = 3_000
 /** A session id begins with the id of its server. Source: SessionTrackerImpl.initializeNextSessionId. */
 const SERVER_ID_SHIFT = 56n
 
-/** @param adminPort null: do not ask the AdminServer @throws ZktuneError BadConfigValue for an invalid connect string */
+/** @throws ZktuneError BadConfigValue for an invalid connect string */
 export function serversAt(
   connect: string,
   access: ReadAccess,
-  adminPort: number | null,
+  admin: AdminPorts | null,
   route: Route = DIRECT,
 ): ServerAccess<string> {
   const { hosts } = parseConnectString(connect)
@@ -52,21 +53,22 @@ export function serversAt(
     ask,
     failureOf: (address) => failures.get(address) ?? null,
     viewOf,
-    ...(adminPort !== null && { monitorOf: monitorsAt(hosts, adminPort, route) }),
+    ...(admin !== null && { monitorOf: monitorsAt(hosts, admin, route) }),
     resolve: resolveHost,
   }
 }
 
 function monitorsAt(
   hosts: readonly Endpoint[],
-  adminPort: number,
+  admin: AdminPorts,
   route: Route,
 ): NonNullable<ServerAccess<string>['monitorOf']> {
-  const options = { tls: null, timeoutMs: TIMEOUT_MS, adminPort, route }
+  const options = { tls: null, timeoutMs: TIMEOUT_MS, ...admin, route }
+  const adminOf = (server: Endpoint): Endpoint => ({ ...server, port: adminPortOf(server, admin) ?? 0 })
   const findAdmin = async (server: Endpoint, id: number): Promise<AdminState> => {
     let state: AdminState = 'none'
     const onSilentPort = (): void => void (state = 'silent')
-    const text = await adminText({ ...server, port: adminPort }, 'configuration', { ...options, onSilentPort })
+    const text = await adminText(adminOf(server), 'configuration', { ...options, onSilentPort })
     const { settings } = answerOf(text)
     // On a host with several servers or forwarded ports, the AdminServer can be that of another ensemble.
     const sharesHost = hosts.some((other) => other !== server && other.host === server.host)
@@ -80,7 +82,7 @@ function monitorsAt(
     const state = states.get(address) ?? (await findAdmin(server, id))
     if (state === 'silent') return ''
     states.set(address, state)
-    return state === 'own' ? await adminText({ ...server, port: adminPort }, 'monitor', options) : null
+    return state === 'own' ? await adminText(adminOf(server), 'monitor', options) : null
   }
 }
 

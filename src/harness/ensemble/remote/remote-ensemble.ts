@@ -11,6 +11,7 @@ import { isKeeper } from '../answers/answer-values.ts'
 import type { RunOptions } from '../ensemble-options.ts'
 import type { Ensemble, Software } from '../ensemble.ts'
 import { stoppingOnce } from '../ensemble.ts'
+import { adminPortOf, adminPortsAt } from './admin-ports.ts'
 import { kerberosError } from './kerberos-error.ts'
 import { realClient } from './real-client.ts'
 import { readAccess, type ReadAccess } from './remote-access.ts'
@@ -38,6 +39,7 @@ interface RemoteOptions extends Pick<RunOptions, 'signal' | 'onLeftBehind'> {
  */
 export async function connectEnsemble(remote: PlannedRemote, options: RemoteOptions): Promise<Ensemble> {
   const target = parseConnectString(remote.connect)
+  const admin = adminPortsAt(remote.connect, remote.access)
   const read = readAccess(remote.access)
   const throwAway = options.provesUser ? `zktune:${randomBytes(16).toString('hex')}` : null
   const access = { ...read, digest: read.digest ?? throwAway }
@@ -53,9 +55,8 @@ export async function connectEnsemble(remote: PlannedRemote, options: RemoteOpti
     throw (await kerberosError(error, target, access)) ?? error
   }
   const bootMs = performance.now() - startedMs
-  const { adminPort } = remote.access
   const reports = (): Promise<readonly ServerReport[]> =>
-    reportsOf(remote.connect, { tls: access.tls, timeoutMs: ASK_TIMEOUT_MS, adminPort })
+    reportsOf(remote.connect, { tls: access.tls, timeoutMs: ASK_TIMEOUT_MS, ...admin })
   return {
     kind: 'remote',
     hosts: hostsText(target),
@@ -79,7 +80,7 @@ export async function connectEnsemble(remote: PlannedRemote, options: RemoteOpti
         role,
         host,
         clientPort: port,
-        adminPort: hasAdminServer ? adminPort : null,
+        adminPort: hasAdminServer ? adminPortOf({ host, port }, admin) : null,
         gatewayPort: null,
         dataDir: null,
         config: null,

@@ -8,6 +8,8 @@ import { askServer, isNotAllowed, isNotServing, parseRole } from '../four-letter
 import type { ServerRole } from '../../../engine/process/server-message.ts'
 import { isKeeper } from '../answers/answer-values.ts'
 import { answerOf, type Counters, type ServerAnswer } from '../answers/server-answer.ts'
+import type { AdminPorts } from './admin-ports.ts'
+import { adminPortOf } from './admin-ports.ts'
 import { DIRECT, type Route } from './route.ts'
 import { tlsFailureText } from './tls-failure.ts'
 
@@ -42,15 +44,15 @@ export interface ServerReport {
   readonly basicCounters: Counters
   /** True when the AdminServer answered. */
   readonly hasAdminServer: boolean
+  /** Set if the user has named the port of the AdminServer for this server. */
+  readonly hasOwnAdminPort?: true
   /** Why information is missing, in sentences. */
   readonly notes: readonly string[]
 }
 
-export interface AskOptions {
+export interface AskOptions extends AdminPorts {
   readonly tls: TlsClientOptions | null
   readonly timeoutMs: number
-  /** Port of every server's AdminServer; null: do not query it. */
-  readonly adminPort: number | null
   /** Port of every server's Prometheus metrics, for servers that allow neither mntr nor an AdminServer; null or absent: none. */
   readonly metricsPort?: number | null
   readonly route?: Route
@@ -83,7 +85,7 @@ export function reportsOf(connect: string, options: AskOptions): Promise<readonl
 
 /** Queries everything that a server reports without a session. Never rejects because of the server. */
 export async function reportOf(endpoint: Endpoint, options: AskOptions): Promise<ServerReport> {
-  const { adminPort } = options
+  const adminPort = adminPortOf(endpoint, options)
   const notes: string[] = []
   const failures: ZktuneError[] = []
   const ask = async (word: string): Promise<string> => {
@@ -144,9 +146,10 @@ export async function reportOf(endpoint: Endpoint, options: AskOptions): Promise
     settingsFrom: settings === null ? null : settingsFrom,
     members: reported.members,
     properties: system?.properties ?? null,
-    counters: mntr === '' ? await countersByHttp(endpoint.host, options) : answerOf(mntr).counters,
+    counters: mntr === '' ? await countersByHttp(endpoint, options) : answerOf(mntr).counters,
     basicCounters: answerOf(srvr).counters,
     hasAdminServer: configuration !== null || system !== null,
+    ...(options.adminPortByServer && { hasOwnAdminPort: true as const }),
     notes,
   }
 }
@@ -188,7 +191,8 @@ export function basicCountersAt(connect: string, options: AskOptions): Promise<r
 
 /** The connections of a server, and the number of sessions with each timeout, from `cons` or the AdminServer. */
 export async function clientsOf(report: ServerReport, options: AskOptions): Promise<ServerClients> {
-  const { adminPort, tls } = options
+  const { tls } = options
+  const adminPort = adminPortOf(report, options)
   const { host, port, silence, hasAdminServer, settings } = report
   const cons = silence === null ? await askWord({ host, port }, 'cons', options).catch(() => '') : ''
   const hasList = cons.includes('(queued=')
@@ -205,9 +209,9 @@ export async function clientsOf(report: ServerReport, options: AskOptions): Prom
 
 /** The answer of each server to `envi`, or that of its AdminServer, by key; empty for a server that offers neither. */
 export function environmentsAt(connect: string, options: AskOptions): Promise<readonly ReadonlyMap<string, string>[]> {
-  const { adminPort } = options
   const environmentOf = async (endpoint: Endpoint): Promise<ReadonlyMap<string, string>> => {
     const { environment } = answerOf(await askWord(endpoint, 'envi', options).catch(() => ''))
+    const adminPort = adminPortOf(endpoint, options)
     if (environment.size > 0 || adminPort === null) return environment
     return (await askAdmin(endpoint.host, adminPort, 'environment', options))?.environment ?? environment
   }
@@ -217,12 +221,14 @@ export function environmentsAt(connect: string, options: AskOptions): Promise<re
 async function countersOf(endpoint: Endpoint, options: AskOptions): Promise<Counters | null> {
   const answer = await askWord(endpoint, 'mntr', options).catch(() => '')
   const { counters } = answerOf(answer)
-  return counters.size > 0 ? counters : await countersByHttp(endpoint.host, options)
+  return counters.size > 0 ? counters : await countersByHttp(endpoint, options)
 }
 
 /** Servers have the same counters in `mntr`, in the command `monitor` of the AdminServer, and as Prometheus metrics. */
-async function countersByHttp(host: string, options: AskOptions): Promise<Counters | null> {
-  const { adminPort, metricsPort = null } = options
+async function countersByHttp(endpoint: Endpoint, options: AskOptions): Promise<Counters | null> {
+  const { host } = endpoint
+  const { metricsPort = null } = options
+  const adminPort = adminPortOf(endpoint, options)
   const monitor = adminPort === null ? null : await askAdmin(host, adminPort, 'monitor', options)
   if (monitor !== null) return monitor.counters
   const metrics = metricsPort === null ? '' : await pageAt({ host, port: metricsPort }, '/metrics', options)

@@ -28,7 +28,7 @@ import type { Environment } from '../../measure/result/bench-result.ts'
 import type { DiskResult, ProbedWrites } from '../../measure/machine/disk-probe.ts'
 
 /** Raise it with each change of these messages or of the plan. Builds with the same version of zktune can differ in them. */
-export const AGENT_PROTOCOL = 9
+export const AGENT_PROTOCOL = 10
 
 export interface AgentHello {
   readonly kind: 'zktune-agent'

@@ -39,7 +39,7 @@ function startAgent(silenceMs?: number) {
 
 test('introduces itself, answers requests and ends with its input', async () => {
   const agent = startAgent()
-  expect(await agent.until(1)).toEqual([{ kind: 'zktune-agent', version: '1.2.3', protocol: 9, isTerminal: false }])
+  expect(await agent.until(1)).toEqual([{ kind: 'zktune-agent', version: '1.2.3', protocol: 10, isTerminal: false }])
   agent.ask(7, 'clock')
   expect((await agent.until(2))[1]).toMatchObject({
     kind: 'done',

@@ -21,7 +21,11 @@ test.concurrent.each<[string, string | null, string | null]>([
     })
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const { port } = server.address() as { port: number }
-    const servers = serversAt('127.0.0.1:2181,127.0.0.1:2182', { tls: null, digest: null, sasl: null }, port)
+    const servers = serversAt(
+      '127.0.0.1:2181,127.0.0.1:2182',
+      { tls: null, digest: null, sasl: null },
+      { adminPort: port },
+    )
     expect(await servers.monitorOf?.('127.0.0.1:2181', 1)).toBe(expected)
   },
   30_000,

@@ -6,7 +6,7 @@ import { AgentConnection } from '../../../../src/harness/hosts/agent-connection.
 
 /** Answers `clock` only. It ends with its input, as the real one does. */
 const AGENT = `
-const hello = (more) => console.log('\\n' + JSON.stringify({ kind: 'zktune-agent', version: '1.0.0', protocol: 9, isTerminal: false, ...more }))
+const hello = (more) => console.log('\\n' + JSON.stringify({ kind: 'zktune-agent', version: '1.0.0', protocol: 10, isTerminal: false, ...more }))
 hello(JSON.parse(process.argv[2] ?? '{}'))
 require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
   const { id } = JSON.parse(line)
@@ -43,7 +43,7 @@ describe('the run command of a host', () => {
     ['is refused by SSH', 'echo "Permission denied (publickey)." >&2; exit 255', /Permission denied \(publickey\)/],
     ['starts another program', 'echo hello', /ended with exit code 0.*prints "zktune-agent": echo hello/s],
     ['starts another version', `AGENT '{"version":"2.0.0"}'`, /it has zktune 2\.0\.0, and this machine has 1\.0\.0/],
-    ['speaks another protocol', `AGENT '{"protocol":8}'`, /speaks protocol 8, and this machine speaks 9/],
+    ['speaks another protocol', `AGENT '{"protocol":8}'`, /speaks protocol 8, and this machine speaks 10/],
     ['uses a terminal', `AGENT '{"isTerminal":true}'`, /Remove -t from ssh/],
   ])('fails with the fix when it %s', async (_, run, message) => {
     await expect(open(run.replace('AGENT', agent))).rejects.toThrow(message)
