@@ -1,6 +1,6 @@
 /** All facts of one setting. The records are in `settings/`, by topic. */
 import type { MeasuredEffect } from './apache-effect.ts'
-import type { Knob } from './knob.ts'
+import type { Knob, OnInvalid } from './knob.ts'
 import type { Procedure } from './precautions.ts'
 import type { SearchFacts } from './search-knob.ts'
 import type { SettingSupport } from './setting-support.ts'
@@ -96,7 +96,8 @@ const PUBLISHED: Readonly<Record<keyof Knob, true>> = {
 /** The part of a record that `explain --json` publishes as `knob`. */
 export function publishedKnob(record: KnobRecord): Knob {
   const { key, group, type } = record
-  return { key, group, type, ...Object.fromEntries(Object.entries(record).filter(([name]) => name in PUBLISHED)) }
+  const names = (Object.keys(PUBLISHED) as (keyof Knob)[]).filter((name) => name in record)
+  return { key, group, type, ...Object.fromEntries(names.map((name) => [name, record[name]])) }
 }
 
 /** Most settings are also the JVM property `zookeeper.KEY`, so a record states only another name, or null for none. */
@@ -104,16 +105,29 @@ interface WrittenText extends Omit<KnobText, 'property'> {
   readonly property?: string | null
 }
 
-export interface WrittenRecord<Key extends string> extends Omit<KnobRecord, 'apache'> {
+export interface WrittenRecord<Key extends string> extends Omit<KnobRecord, 'group' | 'apache'> {
   readonly key: Key
+  /** Absent: the group of its list. */
+  readonly group?: Knob['group']
   readonly apache?: WrittenText
 }
 
-/** Adds the usual JVM properties. The type of the list keeps the keys, from which `SettingKey` is derived. */
+/** Apache reads a JVM property with Boolean.getBoolean or Integer.getInteger, so a record states only another reaction. */
+const USUAL_ON_INVALID: Readonly<Partial<Record<Knob['type'], OnInvalid>>> = {
+  bool: 'silent-false',
+  int: 'silent-default',
+  'duration-ms': 'silent-default',
+  bytes: 'silent-default',
+}
+
+/** Adds the facts that most settings share. The type of the list keeps the keys, from which `SettingKey` is derived. */
 export function knobRecords<const Key extends string>(
+  group: Knob['group'],
   records: readonly WrittenRecord<Key>[],
 ): readonly (KnobRecord & { readonly key: Key })[] {
-  return records.map(({ apache, ...record }) => {
+  return records.map(({ apache, ...written }) => {
+    const { onInvalid = USUAL_ON_INVALID[written.type] } = written
+    const record = { group, ...written, ...(onInvalid && { onInvalid }) }
     if (apache === undefined) return record
     const { since, summary, property = `zookeeper.${record.key}`, ...rest } = apache
     return { ...record, apache: { since, summary, ...(property !== null && { property }), ...rest } }

@@ -15,10 +15,9 @@ import { undoDigestAlgorithm } from '../undo.ts'
 import { becomes, leaves } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const ACCESS_SETTINGS = knobRecords([
+export const ACCESS_SETTINGS = knobRecords('security', [
   {
     key: 'skipACL',
-    group: 'security',
     type: 'enum',
     default: 'no',
     words: ['yes', 'no'],
@@ -59,10 +58,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'enableEagerACLCheck',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary: 'Followers check access rights before they send a write to the leader.',
@@ -76,10 +73,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'DigestAuthenticationProvider.enabled',
-    group: 'security',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.0',
       summary: 'Whether clients can authenticate with a user name and password (scheme digest).',
@@ -91,7 +86,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'DigestAuthenticationProvider.superDigest',
-    group: 'security',
     type: 'string',
     unit: 'user:base64',
     isSecret: true,
@@ -106,7 +100,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'DigestAuthenticationProvider.digestAlg',
-    group: 'security',
     type: 'string',
     default: 'SHA1',
     onInvalid: 'refuse',
@@ -128,10 +121,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'IPAuthenticationProvider.usexforwardedfor',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.9.3',
       summary: 'The AdminServer reads the client address from the HTTP header X-Forwarded-For (scheme ip).',
@@ -147,7 +138,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'X509AuthenticationProvider.superUser',
-    group: 'security',
     type: 'string',
     apache: {
       since: '3.5.1',
@@ -160,7 +150,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'superUser',
-    group: 'security',
     type: 'string',
     apache: {
       since: '3.4.0',
@@ -175,7 +164,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'SASLAuthenticationProvider.superPassword',
-    group: 'security',
     type: 'string',
     isSecret: true,
     apache: {
@@ -189,7 +177,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'letAnySaslUserDoX',
-    group: 'security',
     type: 'string',
     apache: {
       since: '3.5.0',
@@ -203,10 +190,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'allowSaslFailedClients',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.4.0',
       summary: 'Clients that fail SASL authentication stay connected as anonymous users.',
@@ -220,10 +205,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'sessionRequireClientSASLAuth',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.5.9',
       summary: 'Rejects sessions without SASL authentication. Equivalent to enforce.auth.enabled with the scheme sasl.',
@@ -235,10 +218,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'enforce.auth.enabled',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.0',
       summary:
@@ -257,7 +238,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'enforce.auth.schemes',
-    group: 'security',
     type: 'string',
     unit: 'csv',
     onInvalid: 'refuse',
@@ -274,7 +254,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'ensembleAuthName',
-    group: 'security',
     type: 'string',
     unit: 'csv',
     apache: {
@@ -288,7 +267,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'authProvider.N',
-    group: 'security',
     type: 'string',
     unit: 'java-class',
     apache: {
@@ -305,10 +283,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'kerberos.removeHostFromPrincipal',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.4.0',
       summary: 'Removes the host from the Kerberos names of clients.',
@@ -320,10 +296,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'kerberos.removeRealmFromPrincipal',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.4.0',
       summary: 'Removes the realm from the Kerberos names of clients.',
@@ -335,11 +309,9 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'kerberos.shutdownTimeoutMs',
-    group: 'security',
     type: 'duration-ms',
     unit: 'ms',
     default: 5000,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.9.7',
       summary: 'How long a shutdown waits for the thread that renews the Kerberos ticket.',
@@ -350,7 +322,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'security.auth_to_local',
-    group: 'security',
     type: 'string',
     default: 'DEFAULT',
     apache: {
@@ -363,10 +334,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'requireKerberosConfig',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.4.0',
       summary: 'Fails if the Kerberos configuration cannot be read.',
@@ -377,12 +346,10 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'kerberos.minReLoginTimeMs',
-    group: 'security',
     type: 'duration-ms',
     unit: 'ms',
     default: 60_000,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.10',
       summary: 'The shortest time between two Kerberos logins.',
@@ -393,7 +360,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'kinit',
-    group: 'security',
     type: 'path',
     default: '/usr/bin/kinit',
     apache: {
@@ -406,7 +372,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'sasl.serverconfig',
-    group: 'security',
     type: 'string',
     default: 'Server',
     apache: {
@@ -433,7 +398,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'java.security.auth.login.config',
-    group: 'security',
     type: 'path',
     inZooCfg: false,
     apache: {
@@ -448,10 +412,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'sun.security.jgss.native',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     inZooCfg: false,
     apache: {
       since: '3.4.0',
@@ -465,10 +427,8 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'jdk.tls.rejectClientInitiatedRenegotiation',
-    group: 'security',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     inZooCfg: false,
     apache: {
       since: '3.5.5',
@@ -486,7 +446,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'quorum.auth.enableSasl',
-    group: 'security',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -504,7 +463,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'quorum.auth.learnerRequireSasl',
-    group: 'security',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -521,7 +479,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'quorum.auth.serverRequireSasl',
-    group: 'security',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -537,7 +494,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'quorum.auth.learner.saslLoginContext',
-    group: 'security',
     type: 'string',
     default: 'QuorumLearner',
     apache: {
@@ -551,7 +507,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'quorum.auth.server.saslLoginContext',
-    group: 'security',
     type: 'string',
     default: 'QuorumServer',
     apache: {
@@ -565,7 +520,6 @@ export const ACCESS_SETTINGS = knobRecords([
   },
   {
     key: 'quorum.auth.kerberos.servicePrincipal',
-    group: 'security',
     type: 'string',
     default: 'zkquorum/localhost',
     apache: {

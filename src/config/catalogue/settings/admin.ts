@@ -6,10 +6,9 @@ import { honoured, notApplicable } from '../setting-support.ts'
 import { turnedOff, turnedOn } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const ADMIN_SETTINGS = knobRecords([
+export const ADMIN_SETTINGS = knobRecords('admin', [
   {
     key: '4lw.commands.whitelist',
-    group: 'admin',
     type: 'string',
     unit: 'csv',
     default: 'srvr',
@@ -39,10 +38,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.enableServer',
-    group: 'admin',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     earlierDefault: { before: '3.10', value: true },
     apache: {
       since: '3.5.0',
@@ -65,7 +62,6 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.serverAddress',
-    group: 'admin',
     type: 'string',
     unit: 'host',
     default: '0.0.0.0',
@@ -84,13 +80,11 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.serverPort',
-    group: 'admin',
     type: 'int',
     unit: 'port',
     default: 8080,
     min: 1,
     max: 65_535,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.0',
       summary: 'The port of the AdminServer.',
@@ -105,12 +99,10 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.idleTimeout',
-    group: 'admin',
     type: 'duration-ms',
     unit: 'ms',
     default: 30_000,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.3',
       summary: 'How long an idle connection to the AdminServer stays open.',
@@ -122,7 +114,6 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.commandURL',
-    group: 'admin',
     type: 'string',
     default: '/commands',
     apache: {
@@ -136,10 +127,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.httpVersion',
-    group: 'admin',
     type: 'int',
     default: 11,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The HTTP version of the AdminServer with TLS.',
@@ -151,10 +140,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.portUnification',
-    group: 'admin',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary: 'The AdminServer port accepts HTTP and HTTPS.',
@@ -175,10 +162,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.forceHttps',
-    group: 'admin',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.3',
       summary: 'The AdminServer accepts only HTTPS. It uses the ssl.quorum key store and trust store.',
@@ -191,10 +176,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.needClientAuth',
-    group: 'admin',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.9.0',
       summary: 'Clients of the AdminServer must show a certificate (HTTPS only).',
@@ -207,7 +190,6 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.rateLimiterIntervalInMS',
-    group: 'admin',
     type: 'duration-ms',
     unit: 'ms',
     default: 300_000,
@@ -227,10 +209,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.snapshot.enabled',
-    group: 'admin',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.9.0',
       summary: 'Allows the snapshot command of the AdminServer.',
@@ -245,10 +225,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'admin.restore.enabled',
-    group: 'admin',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.9.0',
       summary: 'Allows the restore command of the AdminServer.',
@@ -263,10 +241,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'audit.enable',
-    group: 'admin',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary: 'Writes a line to the audit log for each change.',
@@ -286,7 +262,6 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'audit.impl.class',
-    group: 'admin',
     type: 'string',
     unit: 'java-class',
     default: 'org.apache.zookeeper.audit.Slf4jAuditLogger',
@@ -302,10 +277,8 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'jmx.log4j.disable',
-    group: 'admin',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.1.0',
       summary: 'Does not register log4j with JMX.',
@@ -316,7 +289,6 @@ export const ADMIN_SETTINGS = knobRecords([
   },
   {
     key: 'jmx.log4j.mbean',
-    group: 'admin',
     type: 'string',
     default: 'log4j:hierarchy=default',
     apache: {

@@ -3,10 +3,9 @@ import { changeClientIdentity, changeVotes, moveMonitoring, rolling } from '../p
 import { honoured } from '../setting-support.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const BUILTIN_SETTINGS = knobRecords([
+export const BUILTIN_SETTINGS = knobRecords('zktune', [
   {
     key: 'zktune.gatewayPort',
-    group: 'zktune',
     type: 'int',
     unit: 'port',
     min: 0,
@@ -19,7 +18,6 @@ export const BUILTIN_SETTINGS = knobRecords([
   },
   {
     key: 'zktune.historyWindowMs',
-    group: 'zktune',
     type: 'duration-ms',
     unit: 'ms',
     default: 60_000,
@@ -32,7 +30,6 @@ export const BUILTIN_SETTINGS = knobRecords([
   },
   {
     key: 'zktune.logSync',
-    group: 'zktune',
     type: 'enum',
     default: 'async',
     words: ['async', 'inline'],
@@ -53,7 +50,6 @@ export const BUILTIN_SETTINGS = knobRecords([
   },
   {
     key: 'zktune.logWritesInFlight',
-    group: 'zktune',
     type: 'int',
     default: 3,
     min: 1,
@@ -68,7 +64,6 @@ export const BUILTIN_SETTINGS = knobRecords([
   },
   {
     key: 'zktune.quorum',
-    group: 'zktune',
     type: 'string',
     default: 'majority',
     onInvalid: 'refuse',
@@ -80,7 +75,6 @@ export const BUILTIN_SETTINGS = knobRecords([
   },
   {
     key: 'zktune.saslUsers',
-    group: 'zktune',
     type: 'path',
     builtin: honoured(
       'sets a file with the SASL users, one user:password per line, which only the user that runs the server may read',

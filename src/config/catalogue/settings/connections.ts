@@ -16,10 +16,9 @@ import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { becomes, leaves, limitLowered, limitRaised, lowered, pastDefault, raised, turnedOff } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const CONNECTIONS_SETTINGS = knobRecords([
+export const CONNECTIONS_SETTINGS = knobRecords('network', [
   {
     key: 'clientPort',
-    group: 'network',
     type: 'int',
     unit: 'port',
     min: 0,
@@ -38,7 +37,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'clientPortAddress',
-    group: 'network',
     type: 'string',
     unit: 'host',
     default: '0.0.0.0',
@@ -56,7 +54,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'secureClientPort',
-    group: 'network',
     type: 'int',
     unit: 'port',
     min: 0,
@@ -75,7 +72,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'secureClientPortAddress',
-    group: 'network',
     type: 'string',
     unit: 'host',
     default: '0.0.0.0',
@@ -93,7 +89,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'clientPortListenBacklog',
-    group: 'network',
     type: 'int',
     unit: 'connections',
     default: -1,
@@ -130,7 +125,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'maxClientCnxns',
-    group: 'network',
     type: 'int',
     unit: 'connections',
     default: 60,
@@ -168,12 +162,10 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'maxCnxns',
-    group: 'network',
     type: 'int',
     unit: 'connections',
     default: 0,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The maximum number of client connections to one server. 0 means no limit.',
@@ -195,7 +187,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'serverCnxnFactory',
-    group: 'network',
     type: 'string',
     unit: 'java-class',
     default: 'org.apache.zookeeper.server.NIOServerCnxnFactory',
@@ -250,10 +241,8 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'clientTcpKeepAlive',
-    group: 'network',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.0',
       summary: 'SO_KEEPALIVE on client connections.',
@@ -266,12 +255,10 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'nio.sessionlessCnxnTimeout',
-    group: 'network',
     type: 'duration-ms',
     unit: 'ms',
     default: 10_000,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.0',
       summary: 'How long a connection may stay open without a session.',
@@ -284,12 +271,10 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'nio.directBufferBytes',
-    group: 'network',
     type: 'bytes',
     unit: 'bytes',
     default: 65_536,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.0',
       summary: 'The size of the buffer in which each worker thread collects replies. 0 disables the buffer.',
@@ -329,10 +314,8 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'netty.advancedFlowControl.enabled',
-    group: 'network',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     alias: 'advancedFlowControlEnabled',
     apache: {
       since: '3.6.0',
@@ -357,7 +340,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     type: 'int',
     default: -1,
     engineDefault: 10_000,
-    onInvalid: 'silent-default',
     alias: 'outstandingHandshake.limit',
     apache: {
       since: '3.6.0',
@@ -385,7 +367,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     group: 'throttling',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.1',
       summary: 'Closes TLS connections before the handshake while the server is not ready.',
@@ -401,7 +382,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
   },
   {
     key: 'intBufferStartingSizeBytes',
-    group: 'network',
     type: 'bytes',
     unit: 'bytes',
     default: 1024,
@@ -422,7 +402,6 @@ export const CONNECTIONS_SETTINGS = knobRecords([
     group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.5.7',
       summary: 'The client port accepts connections with and without TLS.',

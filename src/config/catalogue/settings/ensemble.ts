@@ -16,10 +16,9 @@ import { readAtStart, trueOrFalse, wholeFrom } from '../warm-jvm.ts'
 import { lowered, raised, turnedOff, turnedOn } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const ENSEMBLE_SETTINGS = knobRecords([
+export const ENSEMBLE_SETTINGS = knobRecords('cluster', [
   {
     key: 'tickTime',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: 3000,
@@ -54,7 +53,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'initLimit',
-    group: 'cluster',
     type: 'int',
     unit: 'ticks',
     min: 1,
@@ -84,7 +82,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'syncLimit',
-    group: 'cluster',
     type: 'int',
     unit: 'ticks',
     min: 1,
@@ -119,7 +116,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'connectToLearnerMasterLimit',
-    group: 'cluster',
     type: 'int',
     unit: 'ticks',
     default: 0,
@@ -144,7 +140,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'server.N',
-    group: 'cluster',
     type: 'server-line',
     apache: {
       since: '3.0.0',
@@ -163,7 +158,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'group.N',
-    group: 'cluster',
     type: 'host-list',
     unit: 'server-ids',
     apache: {
@@ -184,7 +178,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'weight.N',
-    group: 'cluster',
     type: 'int',
     default: 1,
     min: 0,
@@ -204,7 +197,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'electionAlg',
-    group: 'cluster',
     type: 'enum',
     default: 3,
     words: ['3'],
@@ -225,11 +217,9 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'electionPortBindRetry',
-    group: 'cluster',
     type: 'int',
     default: 3,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.6',
       summary: 'How often the server tries to open its election port before it exits with code 14. 0 means no limit.',
@@ -246,7 +236,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'peerType',
-    group: 'cluster',
     type: 'enum',
     default: 'participant',
     words: ['participant', 'observer'],
@@ -263,7 +252,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'dynamicConfigFile',
-    group: 'cluster',
     type: 'path',
     onInvalid: 'refuse',
     apache: {
@@ -283,7 +271,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'standaloneEnabled',
-    group: 'cluster',
     type: 'bool',
     default: true,
     onInvalid: 'refuse',
@@ -309,7 +296,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'reconfigEnabled',
-    group: 'cluster',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -409,7 +395,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'quorumListenOnAllIPs',
-    group: 'cluster',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -429,7 +414,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'observerMasterPort',
-    group: 'cluster',
     type: 'int',
     unit: 'port',
     default: 0,
@@ -452,12 +436,10 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'observerMaster.sizeLimit',
-    group: 'cluster',
     type: 'bytes',
     unit: 'bytes',
     default: 33_554_432,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The size of the buffer of recent writes that each follower keeps for its observers.',
@@ -472,7 +454,6 @@ export const ENSEMBLE_SETTINGS = knobRecords([
   },
   {
     key: 'syncEnabled',
-    group: 'cluster',
     type: 'bool',
     default: true,
     onInvalid: 'refuse',

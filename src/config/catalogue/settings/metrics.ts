@@ -25,17 +25,15 @@ function httpsSetting<const Key extends string>({
   const note = 'No effect without metricsProvider.httpsPort.'
   return {
     ...knob,
-    group: 'metrics',
     apache: { since: '3.10.0', summary, property: null, note, source: PROMETHEUS_SOURCE },
     builtin: honoured(how),
     rollout: moveMonitoring,
   }
 }
 
-export const METRICS_SETTINGS = knobRecords([
+export const METRICS_SETTINGS = knobRecords('metrics', [
   {
     key: 'metricsProvider.className',
-    group: 'metrics',
     type: 'string',
     unit: 'java-class',
     default: DEFAULT_PROVIDER,
@@ -84,7 +82,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'metricsProvider.httpHost',
-    group: 'metrics',
     type: 'string',
     unit: 'host',
     default: '0.0.0.0',
@@ -103,7 +100,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'metricsProvider.httpPort',
-    group: 'metrics',
     type: 'int',
     unit: 'port',
     default: -1,
@@ -123,7 +119,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'metricsProvider.httpsPort',
-    group: 'metrics',
     type: 'int',
     unit: 'port',
     default: -1,
@@ -139,10 +134,8 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'metricsProvider.exportJvmInfo',
-    group: 'metrics',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary: 'Also publishes metrics of the JVM.',
@@ -155,7 +148,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'metricsProvider.numWorkerThreads',
-    group: 'metrics',
     type: 'int',
     default: 10,
     onInvalid: 'refuse',
@@ -173,7 +165,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'metricsProvider.maxQueueSize',
-    group: 'metrics',
     type: 'int',
     default: 1_000_000,
     onInvalid: 'refuse',
@@ -199,7 +190,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'metricsProvider.workerShutdownTimeoutMs',
-    group: 'metrics',
     type: 'duration-ms',
     unit: 'ms',
     default: 1000,
@@ -215,7 +205,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds',
-    group: 'metrics',
     type: 'int',
     unit: 's',
     default: 60,
@@ -272,7 +261,6 @@ export const METRICS_SETTINGS = knobRecords([
     key: 'metricsProvider.ssl.need.client.auth',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     summary: 'Clients of the Prometheus endpoint must show a certificate.',
     how: 'over HTTPS, clients of /metrics must show a certificate that the trust store trusts',
   }),
@@ -280,7 +268,6 @@ export const METRICS_SETTINGS = knobRecords([
     key: 'metricsProvider.ssl.want.client.auth',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     summary: 'Clients of the Prometheus endpoint can show a certificate.',
     how: 'if need.client.auth is false, clients can show a certificate, which must then be trusted',
   }),
@@ -298,10 +285,8 @@ export const METRICS_SETTINGS = knobRecords([
   }),
   {
     key: 'httpVersion',
-    group: 'metrics',
     type: 'int',
     default: 11,
-    onInvalid: 'silent-default',
     inZooCfg: false,
     apache: {
       since: '3.10.0',
@@ -315,7 +300,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'jvm.pause.monitor',
-    group: 'metrics',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -339,7 +323,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'jvm.pause.sleep.time.ms',
-    group: 'metrics',
     type: 'duration-ms',
     unit: 'ms',
     default: 500,
@@ -356,7 +339,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'jvm.pause.info-threshold.ms',
-    group: 'metrics',
     type: 'duration-ms',
     unit: 'ms',
     default: 1000,
@@ -373,7 +355,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'jvm.pause.warn-threshold.ms',
-    group: 'metrics',
     type: 'duration-ms',
     unit: 'ms',
     default: 10_000,
@@ -390,10 +371,8 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'pathStats.enabled',
-    group: 'metrics',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary: 'Collects the most used paths for each type of request.',
@@ -407,7 +386,6 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'pathStats.sampleRate',
-    group: 'metrics',
     type: 'float',
     default: 0.1,
     min: 0,
@@ -424,11 +402,9 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'pathStats.slotCapacity',
-    group: 'metrics',
     type: 'int',
     default: 60,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of time slots that are kept.',
@@ -439,12 +415,10 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'pathStats.slotDuration',
-    group: 'metrics',
     type: 'int',
     unit: 's',
     default: 15,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The length of a time slot, in seconds.',
@@ -455,11 +429,9 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'pathStats.maxDepth',
-    group: 'metrics',
     type: 'int',
     default: 6,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of path components that are counted separately.',
@@ -472,11 +444,9 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'pathStats.initialDelay',
-    group: 'metrics',
     type: 'int',
     unit: 'min',
     default: 5,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The time before the first report, in minutes.',
@@ -487,11 +457,9 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'pathStats.delay',
-    group: 'metrics',
     type: 'int',
     unit: 'min',
     default: 5,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The time between two reports, in minutes.',
@@ -502,11 +470,9 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'pathStats.topPathMax',
-    group: 'metrics',
     type: 'int',
     default: 20,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of paths in a report.',
@@ -517,10 +483,8 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'messageTracker.Enabled',
-    group: 'metrics',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary: 'Keeps the last messages between leader and followers, and logs them when a connection breaks.',
@@ -532,11 +496,9 @@ export const METRICS_SETTINGS = knobRecords([
   },
   {
     key: 'messageTracker.BufferSize',
-    group: 'metrics',
     type: 'int',
     default: 10,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of messages that are kept.',

@@ -7,15 +7,13 @@ import { inStaticField, trueOrFalse } from '../warm-jvm.ts'
 import { becomes, leaves, raised, turnedOff, turnedOn } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const PEERS_SETTINGS = knobRecords([
+export const PEERS_SETTINGS = knobRecords('cluster', [
   {
     key: 'observer.reconnectDelayMs',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: 0,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The longest random delay before an observer reconnects to the leader.',
@@ -31,12 +29,10 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'observer.election.DelayMs',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: 200,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -52,12 +48,10 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'fastleader.minNotificationInterval',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: 200,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -75,12 +69,10 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'fastleader.maxNotificationInterval',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: 60_000,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The longest time between two election messages.',
@@ -98,7 +90,6 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'cnxTimeout',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: 5000,
@@ -117,12 +108,10 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'quorumCnxnTimeoutMs',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: -1,
     min: -1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The read timeout of election connections.',
@@ -161,12 +150,10 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'leader.maxTimeToWaitForEpoch',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: -1,
     min: -1,
-    onInvalid: 'silent-default',
     alias: 'maxTimeToWaitForEpoch',
     apache: {
       since: '3.6.0',
@@ -186,7 +173,6 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'leaderServes',
-    group: 'cluster',
     type: 'enum',
     default: 'yes',
     words: ['yes', 'no'],
@@ -235,12 +221,10 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'leaderConnectDelayDuringRetryMs',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: 100,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The time between two attempts of a follower to connect to the leader.',
@@ -259,7 +243,6 @@ export const PEERS_SETTINGS = knobRecords([
     type: 'int',
     default: 10,
     min: 1,
-    onInvalid: 'silent-default',
     alias: 'maxConcurrentSnapSyncs',
     apache: {
       since: '3.6.0',
@@ -286,7 +269,6 @@ export const PEERS_SETTINGS = knobRecords([
     type: 'int',
     default: 100,
     min: 1,
-    onInvalid: 'silent-default',
     alias: 'maxConcurrentDiffSyncs',
     apache: {
       since: '3.6.0',
@@ -313,7 +295,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'snapshot',
     type: 'int',
     default: 10,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.0',
       summary: 'The old name of the snapshot limit, used in release 3.5.',
@@ -330,7 +311,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'snapshot',
     type: 'int',
     default: 5,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.0',
       summary: 'The timeout of the snapshot limit, used in release 3.5.',
@@ -347,7 +327,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'metrics',
     type: 'int',
     default: 1000,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -362,10 +341,8 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'leader.closeSocketAsync',
-    group: 'cluster',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.1',
       summary: 'The leader closes connections to followers in a background thread.',
@@ -388,10 +365,8 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'learner.closeSocketAsync',
-    group: 'cluster',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.1',
       summary: 'A follower or observer closes its connection to the leader in a background thread.',
@@ -414,10 +389,8 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'learner.asyncSending',
-    group: 'cluster',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.3',
       missingIn: ['3.7.0'],
@@ -460,7 +433,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'snapshot',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.5.0',
       summary: 'The leader always sends a full snapshot to followers and observers. This is for debugging.',
@@ -482,7 +454,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'experimental',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.0',
       summary: 'The leader does not queue requests from followers and observers for its own commit processor.',
@@ -498,7 +469,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'experimental',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.0',
       summary: 'A follower does not queue the requests of its observers for its own commit processor.',
@@ -513,7 +483,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'network',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     inZooCfg: false,
     apache: {
       since: '3.2.0',
@@ -536,7 +505,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'network',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     inZooCfg: false,
     apache: {
       since: '3.2.0',
@@ -556,7 +524,6 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'multiAddress.enabled',
-    group: 'cluster',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -587,7 +554,6 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'multiAddress.reachabilityCheckTimeoutMs',
-    group: 'cluster',
     type: 'duration-ms',
     unit: 'ms',
     default: 1000,
@@ -604,7 +570,6 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'multiAddress.reachabilityCheckEnabled',
-    group: 'cluster',
     type: 'bool',
     default: true,
     onInvalid: 'refuse',
@@ -638,7 +603,6 @@ export const PEERS_SETTINGS = knobRecords([
   },
   {
     key: 'version',
-    group: 'cluster',
     type: 'string',
     unit: 'hex',
     inZooCfg: false,
@@ -657,7 +621,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'network',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.4.11',
       summary: 'SO_KEEPALIVE on election connections.',
@@ -674,7 +637,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.0',
       summary: 'Converts the host names in server lines to canonical names, for Kerberos between servers.',
@@ -688,7 +650,6 @@ export const PEERS_SETTINGS = knobRecords([
     key: 'testingonly.initialZxid',
     group: 'experimental',
     type: 'int',
-    onInvalid: 'silent-default',
     apache: {
       since: '3.3.5',
       summary: 'Changes the first transaction id of a new leader. Only for tests.',
@@ -703,7 +664,6 @@ export const PEERS_SETTINGS = knobRecords([
     group: 'experimental',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.9.4',
       summary: 'Accepts gaps in the log of committed transactions. Only for tests.',

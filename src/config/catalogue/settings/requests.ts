@@ -7,15 +7,13 @@ import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { raised, turnedOff } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const REQUESTS_SETTINGS = knobRecords([
+export const REQUESTS_SETTINGS = knobRecords('storage', [
   {
     key: 'flushDelay',
-    group: 'storage',
     type: 'duration-ms',
     unit: 'ms',
     default: 0,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -45,12 +43,10 @@ export const REQUESTS_SETTINGS = knobRecords([
   },
   {
     key: 'maxWriteQueuePollTime',
-    group: 'storage',
     type: 'duration-ms',
     unit: 'ms',
     default: 'flushDelay/3',
     min: 0,
-    onInvalid: 'silent-default',
     computedDefault: ({ valueOf }) => Math.floor(Number(valueOf('flushDelay') ?? 0) / 3),
     apache: {
       since: '3.6.0',
@@ -77,12 +73,10 @@ export const REQUESTS_SETTINGS = knobRecords([
   },
   {
     key: 'maxBatchSize',
-    group: 'storage',
     type: 'int',
     unit: 'transactions',
     default: 1000,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of writes after which the server syncs in any case.',
@@ -123,7 +117,6 @@ export const REQUESTS_SETTINGS = knobRecords([
     unit: 'entries',
     default: 400,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of getData replies in the cache. 0 or less disables the cache.',
@@ -159,7 +152,6 @@ export const REQUESTS_SETTINGS = knobRecords([
     unit: 'entries',
     default: 400,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of getChildren replies in the cache. 0 or less disables the cache.',
@@ -196,7 +188,6 @@ export const REQUESTS_SETTINGS = knobRecords([
     group: 'throttling',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.0',
       summary: 'Rejects writes that exceed a hard quota. With false, the server only logs them.',

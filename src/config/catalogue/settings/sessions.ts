@@ -9,7 +9,7 @@ import { say } from '../instruction.ts'
 import { becomes, leaves, limitRaised, raised, turnedOn } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const SESSIONS_SETTINGS = knobRecords([
+export const SESSIONS_SETTINGS = knobRecords('watch', [
   {
     key: 'minSessionTimeout',
     group: 'session',
@@ -65,7 +65,6 @@ export const SESSIONS_SETTINGS = knobRecords([
   },
   {
     key: 'watchManagerName',
-    group: 'watch',
     type: 'string',
     unit: 'java-class',
     default: 'org.apache.zookeeper.server.watch.WatchManager',
@@ -120,11 +119,9 @@ export const SESSIONS_SETTINGS = knobRecords([
   },
   {
     key: 'watcherCleanThreadsNum',
-    group: 'watch',
     type: 'int',
     default: 2,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of threads that remove watches of closed connections, with WatchManagerOptimized.',
@@ -138,11 +135,9 @@ export const SESSIONS_SETTINGS = knobRecords([
   },
   {
     key: 'watcherCleanThreshold',
-    group: 'watch',
     type: 'int',
     default: 1000,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of closed connections after which their watches are removed.',
@@ -157,12 +152,10 @@ export const SESSIONS_SETTINGS = knobRecords([
   },
   {
     key: 'watcherCleanIntervalInSeconds',
-    group: 'watch',
     type: 'int',
     unit: 's',
     default: 600,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The longest time until watches of closed connections are removed.',
@@ -176,10 +169,8 @@ export const SESSIONS_SETTINGS = knobRecords([
   },
   {
     key: 'maxInProcessingDeadWatchers',
-    group: 'watch',
     type: 'int',
     default: -1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -204,11 +195,9 @@ export const SESSIONS_SETTINGS = knobRecords([
   },
   {
     key: 'bitHashCacheSize',
-    group: 'watch',
     type: 'int',
     default: 10,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of elements that are also kept in a hash set, for each set of watches.',
@@ -228,7 +217,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     unit: 'ms',
     default: 60_000,
     min: 1,
-    onInvalid: 'silent-default',
     inZooCfg: false,
     apache: {
       since: '3.5.1',
@@ -247,7 +235,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     type: 'int',
     default: 10_000,
     min: 1,
-    onInvalid: 'silent-default',
     inZooCfg: false,
     apache: {
       since: '3.5.1',
@@ -276,7 +263,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     default: 300_000,
     engineDefault: 0,
     min: 0,
-    onInvalid: 'silent-default',
     inZooCfg: false,
     earlierDefault: { before: '3.10', value: 0 },
     apache: {
@@ -300,7 +286,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     group: 'experimental',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.5.4',
       summary: 'Enables TTL znodes.',
@@ -318,7 +303,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     group: 'experimental',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.5.4',
       summary: 'Reads TTL znodes that release 3.5.3 wrote.',
@@ -337,7 +321,6 @@ export const SESSIONS_SETTINGS = knobRecords([
     group: 'experimental',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     inZooCfg: false,
     apache: {
       since: '3.4.0',

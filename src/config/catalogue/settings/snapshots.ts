@@ -10,15 +10,13 @@ import { knobRecords } from '../knob-record.ts'
 /** A factor of 0 turns the check off. Source: ZKDatabase.getProposalsFromTxnLog. */
 const sentShareOf = (factor: string): number => (Number(factor) === 0 ? Infinity : Number(factor))
 
-export const SNAPSHOT_SETTINGS = knobRecords([
+export const SNAPSHOT_SETTINGS = knobRecords('snapshot', [
   {
     key: 'snapCount',
-    group: 'snapshot',
     type: 'int',
     unit: 'transactions',
     default: 100_000,
     min: 2,
-    onInvalid: 'silent-default',
     isRaisedToMin: true,
     apache: {
       since: '3.0.0',
@@ -65,11 +63,9 @@ export const SNAPSHOT_SETTINGS = knobRecords([
   },
   {
     key: 'snapSizeLimitInKb',
-    group: 'snapshot',
     type: 'int',
     unit: 'KiB',
     default: 4_194_304,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -124,7 +120,6 @@ export const SNAPSHOT_SETTINGS = knobRecords([
   },
   {
     key: 'snapshotSizeFactor',
-    group: 'snapshot',
     type: 'float',
     default: 0.33,
     engineDefault: '32 MiB of the log',
@@ -170,7 +165,6 @@ export const SNAPSHOT_SETTINGS = knobRecords([
   },
   {
     key: 'commitLogCount',
-    group: 'snapshot',
     type: 'int',
     default: 500,
     engineDefault: 'as many as fit into 32 MiB',
@@ -212,7 +206,6 @@ export const SNAPSHOT_SETTINGS = knobRecords([
   },
   {
     key: 'snapshot.compression.method',
-    group: 'snapshot',
     type: 'enum',
     default: '',
     words: ['', 'gz', 'snappy'],

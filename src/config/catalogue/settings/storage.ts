@@ -24,10 +24,9 @@ import {
 } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const STORAGE_SETTINGS = knobRecords([
+export const STORAGE_SETTINGS = knobRecords('storage', [
   {
     key: 'dataDir',
-    group: 'storage',
     type: 'path',
     onInvalid: 'refuse',
     apache: {
@@ -49,7 +48,6 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'dataLogDir',
-    group: 'storage',
     type: 'path',
     default: 'value of dataDir',
     onInvalid: 'refuse',
@@ -70,7 +68,6 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'preAllocSize',
-    group: 'storage',
     type: 'bytes',
     unit: 'KiB',
     default: 65_536,
@@ -110,12 +107,10 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'txnLogSizeLimitInKb',
-    group: 'storage',
     type: 'int',
     unit: 'KiB',
     default: -1,
     min: -1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -180,7 +175,6 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'forceSync',
-    group: 'storage',
     type: 'enum',
     default: 'yes',
     words: ['yes', 'no'],
@@ -219,12 +213,10 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'fsync.warningthresholdms',
-    group: 'storage',
     type: 'duration-ms',
     unit: 'ms',
     default: 1000,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.3.4',
       summary: 'Logs a warning if one fsync of the transaction log takes longer.',
@@ -241,10 +233,8 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'datadir.autocreate',
-    group: 'storage',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.5.0',
       summary: 'Creates missing data folders at startup.',
@@ -264,10 +254,8 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'db.autocreate',
-    group: 'storage',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary: 'Whether a server with an empty data folder may vote.',
@@ -289,7 +277,6 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'autopurge.snapRetainCount',
-    group: 'storage',
     type: 'int',
     default: 3,
     min: 3,
@@ -314,7 +301,6 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'autopurge.purgeInterval',
-    group: 'storage',
     type: 'int',
     unit: 'hours',
     default: 0,
@@ -343,10 +329,8 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'snapshot.trust.empty',
-    group: 'storage',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.5.6',
       summary: 'Accepts a data folder that has transaction logs but no snapshot.',
@@ -387,10 +371,8 @@ export const STORAGE_SETTINGS = knobRecords([
   },
   {
     key: 'digest.enabled',
-    group: 'storage',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary:
@@ -424,7 +406,6 @@ export const STORAGE_SETTINGS = knobRecords([
     group: 'session',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary:
@@ -449,7 +430,6 @@ export const STORAGE_SETTINGS = knobRecords([
     group: 'snapshot',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.9.0',
       summary: 'Stores the last transaction id in each snapshot, so that a restored server continues exactly there.',
@@ -466,7 +446,6 @@ export const STORAGE_SETTINGS = knobRecords([
     unit: 'bytes',
     default: 1_048_575,
     min: 1,
-    onInvalid: 'silent-default',
     inZooCfg: false,
     apache: {
       since: '3.0.0',
@@ -501,7 +480,6 @@ export const STORAGE_SETTINGS = knobRecords([
     unit: 'bytes',
     default: 'value of jute.maxbuffer',
     min: 1024,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.7',
       summary:

@@ -5,10 +5,9 @@ import { COMMIT_PROCESSOR, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { becomes } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const THREADS_SETTINGS = knobRecords([
+export const THREADS_SETTINGS = knobRecords('threads', [
   {
     key: 'nio.numSelectorThreads',
-    group: 'threads',
     type: 'int',
     default: 'max(1, floor(sqrt(cores/2)))',
     min: 1,
@@ -40,11 +39,9 @@ export const THREADS_SETTINGS = knobRecords([
   },
   {
     key: 'nio.numWorkerThreads',
-    group: 'threads',
     type: 'int',
     default: '2*cores',
     min: 0,
-    onInvalid: 'silent-default',
     computedDefault: ({ cores }) => 2 * cores,
     apache: {
       since: '3.5.0',
@@ -83,12 +80,10 @@ export const THREADS_SETTINGS = knobRecords([
   },
   {
     key: 'nio.shutdownTimeout',
-    group: 'threads',
     type: 'duration-ms',
     unit: 'ms',
     default: 5000,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.0',
       summary: 'How long the server waits for its worker threads when it stops.',
@@ -100,11 +95,9 @@ export const THREADS_SETTINGS = knobRecords([
   },
   {
     key: 'commitProcessor.numWorkerThreads',
-    group: 'threads',
     type: 'int',
     default: 'cores',
     min: 0,
-    onInvalid: 'silent-default',
     computedDefault: ({ cores }) => cores,
     apache: {
       since: '3.5.0',
@@ -143,11 +136,9 @@ export const THREADS_SETTINGS = knobRecords([
   },
   {
     key: 'commitProcessor.maxReadBatchSize',
-    group: 'threads',
     type: 'int',
     default: -1,
     min: -1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -184,7 +175,6 @@ export const THREADS_SETTINGS = knobRecords([
   },
   {
     key: 'commitProcessor.maxCommitBatchSize',
-    group: 'threads',
     type: 'int',
     default: 1,
     min: 1,
@@ -219,12 +209,10 @@ export const THREADS_SETTINGS = knobRecords([
   },
   {
     key: 'commitProcessor.shutdownTimeout',
-    group: 'threads',
     type: 'duration-ms',
     unit: 'ms',
     default: 5000,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.5.0',
       summary: 'How long the server waits for its read threads when it changes its role.',

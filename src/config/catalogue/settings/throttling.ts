@@ -7,15 +7,13 @@ import { inStaticField, readAtStart, wholeFrom } from '../warm-jvm.ts'
 import { limitLowered, limitRaised, lowered, raised, turnedOff, turnedOn } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const THROTTLING_SETTINGS = knobRecords([
+export const THROTTLING_SETTINGS = knobRecords('throttling', [
   {
     key: 'globalOutstandingLimit',
-    group: 'throttling',
     type: 'int',
     unit: 'requests',
     default: 1000,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.0.0',
       summary:
@@ -54,12 +52,10 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'request_throttle_max_requests',
-    group: 'throttling',
     type: 'int',
     unit: 'requests',
     default: 0,
     min: 0,
-    onInvalid: 'silent-default',
     alias: 'requestThrottleLimit',
     apache: {
       since: '3.6.0',
@@ -104,12 +100,10 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'request_throttle_stall_time',
-    group: 'throttling',
     type: 'duration-ms',
     unit: 'ms',
     default: 100,
     min: 1,
-    onInvalid: 'silent-default',
     alias: 'requestThrottleStallTime',
     apache: {
       since: '3.6.0',
@@ -123,10 +117,8 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'request_throttle_drop_stale',
-    group: 'throttling',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     alias: 'requestThrottleDropStale',
     apache: {
       since: '3.6.0',
@@ -151,10 +143,8 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'request_stale_latency_check',
-    group: 'throttling',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     alias: 'requestStaleLatencyCheck',
     apache: {
       since: '3.6.0',
@@ -174,10 +164,8 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'request_stale_connection_check',
-    group: 'throttling',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     alias: 'requestStaleConnectionCheck',
     apache: {
       since: '3.6.0',
@@ -189,12 +177,10 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'request_throttler.shutdownTimeout',
-    group: 'throttling',
     type: 'duration-ms',
     unit: 'ms',
     default: 10_000,
     min: 0,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'How long the throttle may need to finish waiting requests when the server stops.',
@@ -206,12 +192,10 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'throttled_op_wait_time',
-    group: 'throttling',
     type: 'duration-ms',
     unit: 'ms',
     default: 0,
     min: 0,
-    onInvalid: 'silent-default',
     alias: 'throttledOpWaitTime',
     apache: {
       since: '3.7.0',
@@ -246,12 +230,10 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'largeRequestThreshold',
-    group: 'throttling',
     type: 'bytes',
     unit: 'bytes',
     default: -1,
     min: -1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The size from which a request counts as large. -1 disables the check.',
@@ -271,12 +253,10 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'largeRequestMaxBytes',
-    group: 'throttling',
     type: 'bytes',
     unit: 'bytes',
     default: 104_857_600,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary:
@@ -300,11 +280,9 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'multiRead.maxOps',
-    group: 'throttling',
     type: 'int',
     unit: 'operations',
     default: 1000,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.9.7',
       summary: 'The maximum number of operations in one read-only multi. With 0 or less there is no limit.',
@@ -319,11 +297,9 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'multiRead.maxResponseBytes',
-    group: 'throttling',
     type: 'bytes',
     unit: 'bytes',
     default: 67_108_864,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.9.7',
       summary: 'The maximum size of the reply to one read-only multi.',
@@ -338,11 +314,9 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_tokens',
-    group: 'throttling',
     type: 'int',
     default: 0,
     min: 0,
-    onInvalid: 'silent-default',
     alias: 'connectionMaxTokens',
     apache: {
       since: '3.6.0',
@@ -373,12 +347,10 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_fill_time',
-    group: 'throttling',
     type: 'duration-ms',
     unit: 'ms',
     default: 1,
     min: 1,
-    onInvalid: 'silent-default',
     alias: 'connectionTokenFillTime',
     apache: {
       since: '3.6.0',
@@ -390,11 +362,9 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_fill_count',
-    group: 'throttling',
     type: 'int',
     default: 1,
     min: 1,
-    onInvalid: 'silent-default',
     alias: 'connectionTokenFillCount',
     apache: {
       since: '3.6.0',
@@ -406,12 +376,10 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_freeze_time',
-    group: 'throttling',
     type: 'duration-ms',
     unit: 'ms',
     default: -1,
     min: -1,
-    onInvalid: 'silent-default',
     alias: 'connectionFreezeTime',
     apache: {
       since: '3.6.0',
@@ -425,7 +393,6 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_drop_increase',
-    group: 'throttling',
     type: 'float',
     default: 0.02,
     min: 0,
@@ -442,7 +409,6 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_drop_decrease',
-    group: 'throttling',
     type: 'float',
     default: 0.002,
     min: 0,
@@ -459,7 +425,6 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_decrease_ratio',
-    group: 'throttling',
     type: 'float',
     default: 0,
     min: 0,
@@ -476,10 +441,8 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_weight_enabled',
-    group: 'throttling',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.6.0',
       summary: 'New, renewed and local sessions take different numbers of tokens.',
@@ -490,11 +453,9 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_global_session_weight',
-    group: 'throttling',
     type: 'int',
     default: 3,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of tokens for a new replicated session.',
@@ -508,11 +469,9 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_local_session_weight',
-    group: 'throttling',
     type: 'int',
     default: 1,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of tokens for a local session.',
@@ -523,11 +482,9 @@ export const THROTTLING_SETTINGS = knobRecords([
   },
   {
     key: 'connection_throttle_renew_session_weight',
-    group: 'throttling',
     type: 'int',
     default: 2,
     min: 1,
-    onInvalid: 'silent-default',
     apache: {
       since: '3.6.0',
       summary: 'The number of tokens for a client that reconnects.',

@@ -5,10 +5,9 @@ import { honoured, notApplicable } from '../setting-support.ts'
 import { becomes, turnedOff } from '../change-rule.ts'
 import { knobRecords } from '../knob-record.ts'
 
-export const TLS_SETTINGS = knobRecords([
+export const TLS_SETTINGS = knobRecords('security', [
   {
     key: 'sslQuorum',
-    group: 'security',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -32,7 +31,6 @@ export const TLS_SETTINGS = knobRecords([
   },
   {
     key: 'sslQuorumReloadCertFiles',
-    group: 'security',
     type: 'bool',
     default: false,
     onInvalid: 'refuse',
@@ -47,10 +45,8 @@ export const TLS_SETTINGS = knobRecords([
   },
   {
     key: 'client.certReload',
-    group: 'security',
     type: 'bool',
     default: false,
-    onInvalid: 'silent-false',
     apache: {
       since: '3.7.2',
       summary: 'Loads new certificates for client connections when the key store or trust store changes.',
@@ -64,10 +60,8 @@ export const TLS_SETTINGS = knobRecords([
   },
   {
     key: 'fips-mode',
-    group: 'security',
     type: 'bool',
     default: true,
-    onInvalid: 'silent-false',
     earlierDefault: { before: '3.9', value: false },
     apache: {
       since: '3.8.2',
@@ -90,7 +84,6 @@ export const TLS_SETTINGS = knobRecords([
   },
   {
     key: 'ssl.authProvider',
-    group: 'security',
     type: 'string',
     default: 'x509',
     onInvalid: 'refuse',
@@ -105,7 +98,6 @@ export const TLS_SETTINGS = knobRecords([
   },
   {
     key: 'ssl.sslProvider',
-    group: 'security',
     type: 'enum',
     default: 'JDK',
     words: ['JDK', 'OPENSSL', 'OPENSSL_REFCNT'],

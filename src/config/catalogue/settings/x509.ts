@@ -31,10 +31,9 @@ export function x509Settings(prefix: Prefix) {
     'by-design',
     `certificates are not checked for revocation; a server with ${bySide('a TLS port', 'TLS between servers')} refuses to start with this setting`,
   )
-  return knobRecords([
+  return knobRecords('security', [
     {
       key: `${prefix}.protocol`,
-      group: 'security',
       type: 'string',
       default: 'TLSv1.2 in FIPS mode, otherwise the newest of TLSv1.3/TLSv1.2 of the runtime',
       engineDefault: 'TLS',
@@ -55,7 +54,6 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.enabledProtocols`,
-      group: 'security',
       type: 'string',
       unit: 'csv',
       default: 'protocols that the context enables',
@@ -76,7 +74,6 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.ciphersuites`,
-      group: 'security',
       type: 'string',
       unit: 'csv',
       default: 'runtime defaults (fixed list up to 3.9)',
@@ -122,7 +119,6 @@ export function x509Settings(prefix: Prefix) {
     }),
     {
       key: `${prefix}.context.supplier.class`,
-      group: 'security',
       type: 'string',
       unit: 'java-class',
       apache: {
@@ -135,10 +131,8 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.hostnameVerification`,
-      group: 'security',
       type: 'bool',
       default: true,
-      onInvalid: 'silent-false',
       apache: {
         since: '3.5.5',
         summary: `Checks the host name in the certificate of the other side, for ${connections}.`,
@@ -155,10 +149,8 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.clientHostnameVerification`,
-      group: 'security',
       type: 'bool',
       default: bySide(false, true),
-      onInvalid: 'silent-false',
       apache: {
         since: '3.9.4',
         summary: `Also checks the host name in the certificate of the side that connects, for ${connections}. Requires ${prefix}.hostnameVerification=true.`,
@@ -174,11 +166,9 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.allowReverseDnsLookup`,
-      group: 'security',
       type: 'bool',
       default: false,
       ...bySide({}, { earlierDefault: { before: '3.10', value: true } }),
-      onInvalid: 'silent-false',
       apache: {
         since: '3.8.6',
         summary: `Allows reverse DNS lookups when host names are checked, for ${connections}.`,
@@ -201,10 +191,8 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.crl`,
-      group: 'security',
       type: 'bool',
       default: false,
-      onInvalid: 'silent-false',
       apache: {
         since: '3.5.5',
         summary: `Checks certificate revocation lists, for ${connections}.`,
@@ -217,10 +205,8 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.ocsp`,
-      group: 'security',
       type: 'bool',
       default: false,
-      onInvalid: 'silent-false',
       apache: {
         since: '3.5.5',
         summary: `Asks the issuer whether a certificate was revoked (OCSP), for ${connections}.`,
@@ -233,7 +219,6 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.clientAuth`,
-      group: 'security',
       type: 'enum',
       default: 'need',
       words: ['none', 'want', 'need'],
@@ -255,12 +240,10 @@ export function x509Settings(prefix: Prefix) {
     },
     {
       key: `${prefix}.handshakeDetectionTimeoutMillis`,
-      group: 'security',
       type: 'duration-ms',
       unit: 'ms',
       default: 5000,
       min: 1,
-      onInvalid: 'silent-default',
       apache: {
         since: '3.5.5',
         summary: `How long the server waits to find out whether a connection uses TLS, on a port that accepts both, for ${connections}.`,
@@ -341,7 +324,6 @@ function separateStoreSettings(
   const setting = (part: StorePart, summary: string) =>
     ({
       key: `${prefix}.${store}.${part}`,
-      group: 'security',
       ...STORE_PARTS[part],
       apache: { since: '3.10.0', summary, source: `common/X509Util.java#${method}` },
       builtin: notYet(`the built-in engine uses only ${usual}.${part}`),
