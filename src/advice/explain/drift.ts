@@ -12,7 +12,7 @@ import { isMemberKey } from '../../config/zoocfg/members.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 import { readServerLine, type ServerLine } from '../../config/zoocfg/server-line.ts'
 import { effectiveJvm } from './effective-jvm.ts'
-import { effectiveValue, effectiveValues, type EffectiveValue, type ValueOrigin } from './effective.ts'
+import { defaultText, effectiveValue, type EffectiveValue, effectiveValues, type ValueOrigin } from './effective.ts'
 import { confSettings, isDerived, type ReportedSettings } from './running-settings.ts'
 
 /** The limits and settings in the pod of a server, by the key of a change. */
@@ -107,6 +107,9 @@ interface Pair extends RunningValue {
 
 /** Whether each server binds to a different address. A shared file can state only one. */
 function areOwnAddresses(key: string, known: readonly RunningValue[]): boolean {
+  // Servers on one machine need different ports.
+  if (key === 'admin.serverPort')
+    return known.length > 1 && new Set(known.map(({ value }) => value)).size === known.length
   const addresses = new Set(
     known.flatMap(({ value }) => (value === null || ON_EVERY_MACHINE.test(value) ? [] : [value])),
   )
@@ -124,7 +127,7 @@ function pairOf(key: string, running: RunningValue, views: readonly ServerView[]
     if (stated === null) return []
     const follows = stated.origin.kind === 'derived' && isDerived(key, server.conf.get(key) ?? '', server.conf)
     // A property that is not set has its default.
-    const isDefault = value === null && !server.conf.has(key) && isSame(key, stated.value, defaultOf(key, view))
+    const isDefault = value === null && !server.conf.has(key) && isSame(key, stated.value, defaultText(key, view))
     const agrees =
       follows || isDefault || isSame(key, stated.value, value) || (value !== null && value === view.written(key))
     return [{ ...running, view, stated, agrees }]
@@ -284,11 +287,6 @@ function memberText({ endpoints, role }: ServerLine): string {
 
 function withoutHost(line: string): string {
   return /\d+:\d+(?::observer)?$/.exec(line)?.[0] ?? line
-}
-
-function defaultOf(key: string, view: ServerView): string | null {
-  const value = findKnob(key)?.key === key ? view.defaultOf(key) : undefined
-  return value === undefined ? null : String(value)
 }
 
 function unitOf(key: string): string | null {

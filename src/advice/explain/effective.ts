@@ -230,7 +230,7 @@ export function derivedDefault(
   }
 }
 
-function defaultText(key: string, server: ServerView): string | null {
+export function defaultText(key: string, server: ServerView): string | null {
   const fallback = findKnob(key)?.key === key ? server.defaultOf(key) : undefined
   return fallback === undefined ? null : String(fallback)
 }

@@ -106,3 +106,10 @@ test('an own address of the AdminServer on each server is no difference, unless 
   expect(sentences(local, boundTo('127.0.0.1', '10.0.0.2', '10.0.0.3'))).toHaveLength(1)
   expect(sentences(file, boundTo('10.0.0.4', '10.0.0.2', '10.0.0.3'))).toHaveLength(1)
 })
+
+test('servers can each have their own port for the AdminServer', () => {
+  const at = (...ports: readonly string[]): readonly RunningServer[] =>
+    ports.map((port, index) => server(index + 1, {}, { properties: new Map([['zookeeper.admin.serverPort', port]]) }))
+  expect(sentences(null, at('8081', '8082', '8083'))).toEqual([])
+  expect(sentences(null, at('8081', '8081', '8083'))).toHaveLength(1)
+})
