@@ -1,10 +1,11 @@
 /** The machines that a run stands for: the [hardware] section of a profile. */
 import type { DiskModel } from '../../base/kernel/disk-model.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, type Problem } from '../../base/kernel/problems.ts'
+import { type Problem } from '../../base/kernel/problems.ts'
 import { microsecondsOf, numberOf, parseRate, parseSizeBytes } from '../../base/kernel/quantity.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import type { Setting } from '../../config/zoocfg/findings.ts'
+import { sectionReader } from './section.ts'
 
 /** One server of the target. Null: the profile does not state the value. */
 export interface PlannedHardware {
@@ -44,11 +45,10 @@ export const DISK_KEYS: readonly string[] = ['sync', 'sync.p99', 'syncsPerSecond
 export type HardwarePart = Readonly<Partial<Record<HardwareKey, number>>>
 
 export function readHardwareSection(section: ReadonlyMap<string, Setting>, problems: Problem[]): HardwarePart {
+  const read = sectionReader(section, problems)
   const part: Partial<Record<HardwareKey, number>> = {}
   for (const key of HARDWARE_KEYS) {
-    const setting = section.get(key)
-    if (setting === undefined) continue
-    const value = gather(problems, () => PARSERS[key](setting.value, setting.where))
+    const value = read(key, (setting) => PARSERS[key](setting.value, setting.where))
     if (value !== null) part[key] = value
   }
   const { sync = 0, 'sync.p99': p99 } = part

@@ -1,9 +1,9 @@
 /** Parses profiles, which are INI files. */
-import { hint } from '../../base/kernel/errors.ts'
+import { hint, ZktuneError } from '../../base/kernel/errors.ts'
 import { parse } from 'ini'
 import { assert } from '../../base/kernel/assert.ts'
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
-import { gather, throwProblems } from '../../base/kernel/problems.ts'
+import { throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import {
   parseCount,
@@ -17,10 +17,12 @@ import { KEY_ORDERS, VIAS } from '../model/plan.ts'
 import type { OperationKind } from '../model/plan.ts'
 import { HARDWARE_KEYS, readHardwareSection } from '../model/hardware.ts'
 import { readLinksSection } from '../model/links.ts'
+import type { Parse, Section } from '../model/section.ts'
+import { sectionReader } from '../model/section.ts'
 import { DETAIL_KEYS, readDetail } from '../workload/load/workload-detail.ts'
 import { isPlacement } from '../model/placement.ts'
 import { CONCERNS, OBSERVERS_MAX, VOTERS_MAX, WORKLOAD_LIMITS } from './profile.ts'
-import type { Concern, Profile, ProfileValues, SecurityPart, WorkloadPart } from './profile.ts'
+import type { Concern, Profile, ProfileValues, WorkloadPart } from './profile.ts'
 import { parseValueSizes } from '../workload/value-sizes.ts'
 import { suggestKey } from '../../config/catalogue/catalogue.ts'
 import { noFindings } from '../../config/zoocfg/findings.ts'
@@ -94,7 +96,7 @@ export function readProfile(source: ProfileText): Profile {
     name: readName(about, source, problems),
     file: source.file,
     description: readDescription(about, source.file, problems),
-    isUnsafe: readTruth(about, 'unsafe', problems),
+    isUnsafe: sectionReader(about, problems)('unsafe', truth),
     parents: (about.get('extends')?.value ?? '')
       .split(',')
       .flatMap((name) => (name.trim() === '' ? [] : [name.trim()])),
@@ -108,26 +110,24 @@ export function readProfile(source: ProfileText): Profile {
 /** @param sections by name, from a file or from `--set` */
 export function readProfileValues(sections: ReadonlyMap<string, Section>, problems: Problem[]): ProfileValues {
   const section = (name: string): Section => sections.get(name) ?? new Map()
-  const countOf = (key: string, min: number, max: number): number | null => {
-    const setting = section('cluster').get(key)
-    return setting === undefined
-      ? null
-      : gather(problems, () => parseCount(setting.value, { where: setting.where, min, max }))
-  }
+  const cluster = sectionReader(section('cluster'), problems)
+  const storage = sectionReader(section('storage'), problems)
+  const security = sectionReader(section('security'), problems)
   return {
-    voters: countOf('voters', 1, VOTERS_MAX),
-    observers: countOf('observers', 0, OBSERVERS_MAX),
+    voters: cluster('voters', within({ min: 1, max: VOTERS_MAX })),
+    observers: cluster('observers', within({ min: 0, max: OBSERVERS_MAX })),
     links: readLinksSection(sections.get('links'), problems),
-    splitsLog: readTruth(section('storage'), 'splitLog', problems),
+    splitsLog: storage('splitLog', truth),
     settings: readSettings(sections.get('settings'), problems),
     apacheSettings: readSettings(sections.get('apache'), problems),
     workload: readWorkload(section('workload'), problems),
-    security: readSecurity(section('security'), problems),
+    security: {
+      clientTls: security('clientTls', truth),
+      clientAuth: security('clientAuth', word(['none', 'digest', 'sasl'])),
+    },
     hardware: readHardwareSection(section('hardware'), problems),
   }
 }
-
-type Section = ReadonlyMap<string, Setting>
 
 function readSections({ file, text }: ProfileText, problems: Problem[]): ReadonlyMap<string, Section> {
   const sections = new Map<string, Section>()
@@ -233,14 +233,11 @@ function readDescription(about: Section, file: string, problems: Problem[]): str
   return description
 }
 
-function readTruth(section: Section, key: string, problems: Problem[]): boolean | null {
-  const setting = section.get(key)
-  if (setting === undefined) return null
-  const truth = truthOf(setting.value)
-  if (truth !== null) return truth
-  const what = `${key} must be true or false, got "${setting.value}"`
-  problems.push({ code: 'BadConfigValue', where: setting.where, what, mend: `Write ${key}=true or ${key}=false.` })
-  return null
+function truth({ key, value, where }: Setting): boolean {
+  const found = truthOf(value)
+  if (found !== null) return found
+  const what = `${key} must be true or false, got "${value}"`
+  throw new ZktuneError('BadConfigValue', { where, what, mend: `Write ${key}=true or ${key}=false.` })
 }
 
 /** Stricter than zoo.cfg: invalid values are errors, even if Apache would use the default. */
@@ -271,83 +268,57 @@ function readSettings(section: Section | undefined, problems: Problem[]): readon
   return settings
 }
 
-function readSecurity(section: Section, problems: Problem[]): SecurityPart {
-  return {
-    clientTls: readTruth(section, 'clientTls', problems),
-    clientAuth: readWord(section, 'clientAuth', ['none', 'digest', 'sasl'], problems),
+function word<Word extends string>(words: readonly Word[]): Parse<Word> {
+  return ({ key, value, where }) => {
+    const found = words.find((known) => known.toLowerCase() === value.toLowerCase())
+    if (found !== undefined) return found
+    const what = `${key} must be ${words.join(' or ')}, got "${value}"`
+    const mend = `Write ${key}=${words[0] ?? ''}, or another of these values.`
+    throw new ZktuneError('BadConfigValue', { where, what, mend })
   }
 }
 
-/** @returns null if the key is not set or has another value; the latter is a problem */
-function readWord<T extends string>(section: Section, key: string, words: readonly T[], problems: Problem[]): T | null {
-  const setting = section.get(key)
-  if (setting === undefined) return null
-  const found = words.find((known) => known.toLowerCase() === setting.value.toLowerCase())
-  if (found !== undefined) return found
-  const what = `${key} must be ${words.join(' or ')}, got "${setting.value}"`
-  problems.push({
-    code: 'BadConfigValue',
-    where: setting.where,
-    what,
-    mend: `Write ${key}=${words[0] ?? ''}, or another of these values.`,
-  })
-  return null
-}
-
-function readSizes(section: Section, problems: Problem[]): WorkloadPart['valueSizes'] {
-  const setting = section.get('valueSize')
-  if (setting === undefined) return null
-  return gather(problems, () =>
-    parseValueSizes(setting.value, { where: setting.where, ...WORKLOAD_LIMITS.valueSizeBytes }),
-  )
+function within(limits: { readonly min: number; readonly max: number }, parseNumber = parseCount): Parse<number> {
+  return ({ value, where }) => parseNumber(value, { where, ...limits })
 }
 
 function readWorkload(section: Section, problems: Problem[]): WorkloadPart {
-  const number = (
-    key: string,
-    limits: { readonly min: number; readonly max: number },
-    parse: typeof parseCount,
-  ): number | null => {
-    const setting = section.get(key)
-    if (setting === undefined) return null
-    return gather(problems, () => parse(setting.value, { where: setting.where, ...limits }))
-  }
+  const read = sectionReader(section, problems)
   return {
     mix: readMix(section, problems),
-    ratePerSecond: readRate(section, problems),
-    sessions: number('sessions', WORKLOAD_LIMITS.sessions, parseCount),
-    inFlight: number('inFlight', WORKLOAD_LIMITS.inFlight, parseCount),
-    valueSizes: readSizes(section, problems),
-    keyCount: number('keys', WORKLOAD_LIMITS.keyCount, parseCount),
-    keyOrder: readWord(section, 'keyOrder', KEY_ORDERS, problems),
-    folderSize: number('folderSize', WORKLOAD_LIMITS.folderSize, parseCount),
-    depth: number('depth', WORKLOAD_LIMITS.depth, parseCount),
-    multiSize: number('multiSize', WORKLOAD_LIMITS.multiSize, parseCount),
-    watchers: number('watchers', WORKLOAD_LIMITS.watchers, parseCount),
-    parties: number('parties', WORKLOAD_LIMITS.parties, parseCount),
-    stormSize: number('stormSize', WORKLOAD_LIMITS.stormSize, parseCount),
-    stormSpreadMs: number('stormSpread', WORKLOAD_LIMITS.stormSpreadMs, parseDurationMs),
-    via: readWord(section, 'via', VIAS, problems),
-    clientMaxBuffer: number('clientMaxBuffer', { min: 1_024, max: 2 ** 31 - 1 }, parseSizeBytes),
-    keepCreated: readTruth(section, 'keepCreated', problems),
+    ratePerSecond: read('rate', rate),
+    sessions: read('sessions', within(WORKLOAD_LIMITS.sessions)),
+    inFlight: read('inFlight', within(WORKLOAD_LIMITS.inFlight)),
+    valueSizes: read('valueSize', ({ value, where }) =>
+      parseValueSizes(value, { where, ...WORKLOAD_LIMITS.valueSizeBytes }),
+    ),
+    keyCount: read('keys', within(WORKLOAD_LIMITS.keyCount)),
+    keyOrder: read('keyOrder', word(KEY_ORDERS)),
+    folderSize: read('folderSize', within(WORKLOAD_LIMITS.folderSize)),
+    depth: read('depth', within(WORKLOAD_LIMITS.depth)),
+    multiSize: read('multiSize', within(WORKLOAD_LIMITS.multiSize)),
+    watchers: read('watchers', within(WORKLOAD_LIMITS.watchers)),
+    parties: read('parties', within(WORKLOAD_LIMITS.parties)),
+    stormSize: read('stormSize', within(WORKLOAD_LIMITS.stormSize)),
+    stormSpreadMs: read('stormSpread', within(WORKLOAD_LIMITS.stormSpreadMs, parseDurationMs)),
+    via: read('via', word(VIAS)),
+    clientMaxBuffer: read('clientMaxBuffer', within({ min: 1_024, max: 2 ** 31 - 1 }, parseSizeBytes)),
+    keepCreated: read('keepCreated', truth),
     detail: readDetail(section, problems),
     standing: Object.fromEntries(
       STANDING_KEYS.flatMap((key) => {
-        const count = number(key, WORKLOAD_LIMITS[key], parseCount)
+        const count = read(key, within(WORKLOAD_LIMITS[key]))
         return count === null ? [] : [[key, count]]
       }),
     ),
   }
 }
 
-function readRate(section: Section, problems: Problem[]): number | null {
-  const setting = section.get('rate')
-  if (setting === undefined) return null
-  const rate = perSecondOf(setting.value)
-  if (rate > 0 && Number.isFinite(rate)) return rate
-  const what = `rate must be a number of requests per second above 0, got "${setting.value}"`
-  problems.push({ code: 'BadConfigValue', where: setting.where, what, mend: 'Write a number such as 350.' })
-  return null
+function rate({ value, where }: Setting): number {
+  const perSecond = perSecondOf(value)
+  if (perSecond > 0 && Number.isFinite(perSecond)) return perSecond
+  const what = `rate must be a number of requests per second above 0, got "${value}"`
+  throw new ZktuneError('BadConfigValue', { where, what, mend: 'Write a number such as 350.' })
 }
 
 function readMix(section: Section, problems: Problem[]): WorkloadPart['mix'] {

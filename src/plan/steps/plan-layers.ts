@@ -84,17 +84,20 @@ export class PlanLayers {
   readonly #release: Release | null
   readonly #problems: Problem[]
   #voters: Sourced<number> | null = null
-  #observers: Sourced<number> = { value: 0, origin: BY_DEFAULT }
-  #links: Sourced<LinksPart | null> = { value: null, origin: BY_DEFAULT }
-  #splitsLog: Sourced<boolean> = { value: false, origin: BY_DEFAULT }
+  observers: Sourced<number> = { value: 0, origin: BY_DEFAULT }
+  /** Null: not set. */
+  links: Sourced<LinksPart | null> = { value: null, origin: BY_DEFAULT }
+  splitsLog: Sourced<boolean> = { value: false, origin: BY_DEFAULT }
   #clientTls: Sourced<boolean> | null = null
   #clientAuth: Sourced<ClientAuthentication> | null = null
   #mix: Sourced<Workload['mix']> | null = null
-  #ratePerSecond: number | null = null
+  /** The rate of a recording; null for other workloads. */
+  ratePerSecond: number | null = null
   #sessions: Sourced<number> | null = null
   #inFlight: Sourced<number> | null = null
   #valueSizes: Sourced<Workload['shape']['valueSizes']> | null = null
-  #shape: Sourced<Omit<Workload['shape'], 'valueSizes'>> = { value: PLAIN_SHAPE, origin: BY_DEFAULT }
+  /** The shape without value sizes. Its origin is the last layer that changed it. */
+  shape: Sourced<Omit<Workload['shape'], 'valueSizes'>> = { value: PLAIN_SHAPE, origin: BY_DEFAULT }
   #keyCount: Sourced<number> | null = null
 
   /** @param release of the installed Apache ZooKeeper; null if unknown, or for other engines */
@@ -107,16 +110,6 @@ export class PlanLayers {
   get voters(): Sourced<number> {
     return given(this.#voters)
   }
-  get observers(): Sourced<number> {
-    return this.#observers
-  }
-  /** Null: not set. */
-  get links(): Sourced<LinksPart | null> {
-    return this.#links
-  }
-  get splitsLog(): Sourced<boolean> {
-    return this.#splitsLog
-  }
   get clientTls(): Sourced<boolean> {
     return given(this.#clientTls)
   }
@@ -126,10 +119,6 @@ export class PlanLayers {
   get mix(): Sourced<Workload['mix']> {
     return given(this.#mix)
   }
-  /** The rate of a recording; null for other workloads. */
-  get ratePerSecond(): number | null {
-    return this.#ratePerSecond
-  }
   get sessions(): Sourced<number> {
     return given(this.#sessions)
   }
@@ -138,10 +127,6 @@ export class PlanLayers {
   }
   get valueSizes(): Sourced<Workload['shape']['valueSizes']> {
     return given(this.#valueSizes)
-  }
-  /** The shape without value sizes. Its origin is the last layer that changed it. */
-  get shape(): Sourced<Omit<Workload['shape'], 'valueSizes'>> {
-    return this.#shape
   }
   get keyCount(): Sourced<number> {
     return given(this.#keyCount)
@@ -186,9 +171,9 @@ export class PlanLayers {
   effectiveTexts(workload: Workload): ValueTexts {
     return profileTexts({
       voters: this.voters.value,
-      observers: this.#observers.value,
-      links: this.#links.value,
-      splitsLog: this.#splitsLog.value,
+      observers: this.observers.value,
+      links: this.links.value,
+      splitsLog: this.splitsLog.value,
       security: { clientTls: this.clientTls.value, clientAuth: this.clientAuth.value },
       hardware: Object.fromEntries(this.#hardware.flatMap((part) => Object.entries(part))),
       workload: { ...workloadPartOf(workload), standing: this.standing },
@@ -278,13 +263,13 @@ export class PlanLayers {
     this.#addOne({ ...values, workload: { ...values.workload, mix: null }, observers: null, links: null }, origin)
     if (weights !== null) this.#mix = { value: weights, origin }
     this.statements.push({ origin, values: profileTexts({ ...values, observers, links }) })
-    if (observers !== null) this.#observers = { value: observers, origin }
+    if (observers !== null) this.observers = { value: observers, origin }
     if (links !== null) {
-      const below = this.#links.value ?? links
-      this.#links = { value: { ...below, pairs: new Map([...below.pairs, ...links.pairs]) }, origin }
+      const below = this.links.value ?? links
+      this.links = { value: { ...below, pairs: new Map([...below.pairs, ...links.pairs]) }, origin }
     }
     if (Object.keys(values.hardware).length > 0 && this.names.hardware === '') this.names.hardware = SET
-    for (const [key, value] of this.voters.value + this.#observers.value > 1 && observers !== null ? USUAL_LIMITS : [])
+    for (const [key, value] of this.voters.value + this.observers.value > 1 && observers !== null ? USUAL_LIMITS : [])
       if (!this.#settings.has(key)) this.#addSetting({ key, value, where: SET }, origin, true)
     if (readShare === null) return
     const { mix, readFactor } = withReadShare(this.mix.value, readShare)
@@ -299,16 +284,16 @@ export class PlanLayers {
       value === null ? below : { value, origin }
     this.#voters = layer(voters, this.#voters)
     // A profile that sets the voters also resets the observers.
-    if (voters !== null || observers !== null) this.#observers = { value: observers ?? 0, origin }
+    if (voters !== null || observers !== null) this.observers = { value: observers ?? 0, origin }
     // Links belong to the servers of the same profile.
-    if (voters !== null || observers !== null || links !== null) this.#links = { value: links, origin }
-    if (splitsLog !== null) this.#splitsLog = { value: splitsLog, origin }
+    if (voters !== null || observers !== null || links !== null) this.links = { value: links, origin }
+    if (splitsLog !== null) this.splitsLog = { value: splitsLog, origin }
     this.#clientTls = layer(security.clientTls, this.#clientTls)
     this.#clientAuth = layer(security.clientAuth, this.#clientAuth)
     this.#mix = layer(workload.mix, this.#mix)
     // A rate belongs to the mix of the same recording.
-    if (workload.mix !== null) this.#ratePerSecond = null
-    this.#ratePerSecond = workload.ratePerSecond ?? this.#ratePerSecond
+    if (workload.mix !== null) this.ratePerSecond = null
+    this.ratePerSecond = workload.ratePerSecond ?? this.ratePerSecond
     this.#sessions = layer(workload.sessions, this.#sessions)
     this.#inFlight = layer(workload.inFlight, this.#inFlight)
     this.#valueSizes = layer(workload.valueSizes, this.#valueSizes)
@@ -316,10 +301,10 @@ export class PlanLayers {
     const shape = { keyOrder, folderSize, depth, multiSize, watchers, parties, stormSize, stormSpreadMs, via }
     const { clientMaxBuffer = null, keepCreated = null } = workload
     const set = Object.entries({ ...shape, clientMaxBuffer, keepCreated }).filter(([, of]) => of !== null)
-    if (set.length > 0) this.#shape = { value: { ...this.#shape.value, ...Object.fromEntries(set) }, origin }
+    if (set.length > 0) this.shape = { value: { ...this.shape.value, ...Object.fromEntries(set) }, origin }
     const higher = { hasSize: workload.valueSizes !== null, hasMix: workload.mix !== null }
     this.detail = { ...detailBelow(this.detail, higher), ...workload.detail }
-    if (Object.keys(workload.detail).length > 0) this.#shape = { ...this.#shape, origin }
+    if (Object.keys(workload.detail).length > 0) this.shape = { ...this.shape, origin }
     if ((workload.detail.listLength ?? workload.detail.nameSize ?? folderSize) !== null)
       this.hasInventedLists = workload.ratePerSecond === null
     this.#keyCount = layer(workload.keyCount, this.#keyCount)
@@ -359,15 +344,15 @@ export class PlanLayers {
       this.#clientTls = { value: true, origin: lineIn(cfg, secure ?? { where: cfg.file }) }
     }
     // The run has its own folders. It only matters whether the log has a separate one, which `--log-dir` puts on another device.
-    if (logFolder !== null) this.#splitsLog = { value: logFolder.isOwn, origin: lineIn(cfg, logFolder.setting) }
+    if (logFolder !== null) this.splitsLog = { value: logFolder.isOwn, origin: lineIn(cfg, logFolder.setting) }
     this.#addRequiredLogin(deployed)
     this.#addMembers(cfg)
     const limit = cpuLimitOf(deployed.server)
     this.cpuLimit = limit && { cores: limit.cores, origin: limit.file }
     const parts = {
       voters: this.#voters,
-      observers: this.#observers,
-      splitLog: this.#splitsLog,
+      observers: this.observers,
+      splitLog: this.splitsLog,
       clientTls: this.#clientTls,
       clientAuth: this.#clientAuth,
     }
@@ -378,8 +363,8 @@ export class PlanLayers {
   /** `--servers`. @param isNamed the user has chosen the profile or the file whose number it replaces */
   setVoters(voters: Sourced<number>, isNamed: boolean): void {
     if (voters.value !== this.#voters?.value) {
-      if ((this.#links.value?.pairs.size ?? 0) > 0) {
-        const what = `${originText(this.#links.origin)} has delays between ${this.#voters?.value} servers`
+      if ((this.links.value?.pairs.size ?? 0) > 0) {
+        const what = `${originText(this.links.origin)} has delays between ${this.#voters?.value} servers`
         const mend = 'Remove --servers, or use --link-delay instead of the profile.'
         this.#problems.push({ code: 'UsageConflict', where: originText(voters.origin), what, mend })
       }
@@ -468,9 +453,7 @@ export class PlanLayers {
   }
 
   #addMembers(cfg: ZooCfg): void {
-    const found: { readonly problems: Problem[]; readonly remarks: Remark[] } = { problems: [], remarks: [] }
-    const members = readMembers(cfg.settings, found)
-    this.#problems.push(...found.problems)
+    const members = readMembers(cfg.settings, { problems: this.#problems, remarks: [] })
     const origin: Origin = { kind: 'file', file: cfg.file }
     if (members.servers.length === 0) {
       // Apache runs a file without server lines as a single server.
@@ -486,8 +469,8 @@ export class PlanLayers {
     const voters = voterCount(members)
     this.names.cluster = cfg.file
     this.#voters = { value: voters, origin }
-    this.#observers = { value: members.servers.length - voters, origin }
-    this.#links = { value: null, origin }
+    this.observers = { value: members.servers.length - voters, origin }
+    this.links = { value: null, origin }
     for (const setting of groupSettings(members, cfg.settings)) this.#addSetting(setting, lineIn(cfg, setting), true)
     if (voters >= 1 && voters <= VOTERS_MAX) return
     this.#problems.push({

@@ -1,9 +1,11 @@
 /** The keys of a workload profile that give reads, writes and watches znodes of their own. */
-import { gather, type Problem } from '../../../base/kernel/problems.ts'
+import { type Problem } from '../../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs, parseSizeBytes, weightOf } from '../../../base/kernel/quantity.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Setting } from '../../../config/zoocfg/findings.ts'
 import type { ValueSizes, WorkloadDetail, WorkloadShape } from '../../model/plan.ts'
+import type { Parse } from '../../model/section.ts'
+import { sectionReader } from '../../model/section.ts'
 import { WORKLOAD_LIMITS } from '../../profiles/profile.ts'
 import { meanBytes, parseValueSizes, valueSizesText } from '../value-sizes.ts'
 
@@ -17,8 +19,6 @@ export const DETAIL_LIMITS = {
   nameBytes: 4_096,
   timeoutMs: 2 ** 31 - 1,
 } as const
-
-type Parse<Value> = (setting: Setting) => Value
 
 const sizes: Parse<readonly ValueSizes[]> = ({ value, where }) =>
   parseValueSizes(value, { where, ...WORKLOAD_LIMITS.valueSizeBytes })
@@ -50,8 +50,7 @@ export const DETAIL_KEYS = Object.keys(PARSERS) as readonly (keyof WorkloadDetai
 export function readDetail(section: ReadonlyMap<string, Setting>, problems: Problem[]): WorkloadDetail {
   return Object.fromEntries(
     DETAIL_KEYS.flatMap((key) => {
-      const setting = section.get(key)
-      const value = setting === undefined ? null : gather(problems, () => PARSERS[key](setting))
+      const value = sectionReader(section, problems)<unknown>(key, PARSERS[key])
       return value === null ? [] : [[key, value]]
     }),
   )
