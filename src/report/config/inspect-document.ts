@@ -1,6 +1,7 @@
 import { durationText } from '../../base/kernel/duration-text.ts'
 import type { LintFinding } from '../../advice/lint/lint-rule.ts'
 import type { RunningSetting } from '../../advice/explain/running-settings.ts'
+import { groupsOf } from '../../base/kernel/groups.ts'
 import { PERIODS, type Period } from '../../config/signals/metric-signals.ts'
 import { grouped, percent } from '../../base/text/numbers.ts'
 import { severityText } from './lint-document.ts'
@@ -166,15 +167,8 @@ function cut(value: string): string {
 /** One block for each rule and key, with all servers that it concerns. */
 function findingList(findings: readonly LintFinding[]): Document {
   if (findings.length === 0) return line('No lint findings in the settings of the servers.')
-  const byRule = new Map<string, LintFinding[]>()
-  for (const finding of findings) {
-    const name = `${finding.rule} ${finding.key}`
-    byRule.set(name, [...(byRule.get(name) ?? []), finding])
-  }
-  return [...byRule.values()].map((alike) => {
-    const [first] = alike
-    if (first === undefined) return null
-    const { severity, message, rule, effect, mend } = first
+  return groupsOf(findings, ({ rule, key }) => `${rule} ${key}`).map((alike) => {
+    const { severity, message, rule, effect, mend } = alike[0]
     const where = [...new Set(alike.map(({ file }) => file))].join(', ')
     return group(
       paragraph(severityText(severity), `: ${message} [${rule}]`),

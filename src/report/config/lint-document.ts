@@ -1,5 +1,6 @@
 import { byHarm, HARM_TEXTS, harmOf, needsAttention } from '../../advice/lint/harm.ts'
 import type { ReleaseNotice } from '../../advice/releases/release-notice.ts'
+import { groupsOf } from '../../base/kernel/groups.ts'
 import { releaseNoticeDocument } from './release-document.ts'
 import { counted } from '../../base/text/numbers.ts'
 import type { Unchecked } from '../../advice/lint/conclusions.ts'
@@ -122,17 +123,12 @@ function fixText({ fix, file, mend, rollout }: LintFinding, { corrected, isSecur
 
 /** The servers of an ensemble often have the same problems: one group for each, in the order of the first findings. */
 function grouped(findings: readonly LintFinding[], looked: LintedFiles): readonly Group[] {
-  const groups = new Map<string, [LintFinding, ...LintFinding[]]>()
-  for (const finding of findings) {
+  return groupsOf(findings, (finding) => {
     const { rule, severity, message, effect } = finding
     const texts =
       isHardening(finding) && looked.isFull !== true ? [] : [effect, fixText(finding, looked), finding.rollout]
-    const key = JSON.stringify([rule, severity, message, ...texts])
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [finding])
-    else group.push(finding)
-  }
-  return [...groups.values()]
+    return JSON.stringify([rule, severity, message, ...texts])
+  })
 }
 
 /** One sentence for each reason why rules were not checked. */

@@ -1,3 +1,4 @@
+import { sumOf } from '../../base/kernel/amounts.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { counted, grouped } from '../../base/text/numbers.ts'
 import { isGrave } from '../../advice/judgement/problem.ts'
@@ -54,7 +55,7 @@ export function doctorDocument(diagnosis: Diagnosis, { isShort, next, version }:
           look: LOOKS[verdict],
         },
         first === undefined ? null : { label: 'first cause', value: first.certainty },
-        logs.length === 0 ? null : { label: 'log lines', value: grouped(sumOf(logs, 'lineCount')) },
+        logs.length === 0 ? null : { label: 'log lines', value: grouped(sumOf(logs, (log) => log.lineCount)) },
       ],
       null,
     ),
@@ -171,17 +172,16 @@ function unreadTexts(inputs: readonly DiagnosedInput[], isShort: boolean): reado
 function unknownText(inputs: readonly DiagnosedInput[]): string {
   const logs = inputs.flatMap(({ log }) => log ?? [])
   if (logs.length === 0) return ''
-  const unknownCount = sumOf(logs, 'unknownCount')
-  const noWarning = sumOf(logs, 'unknownWarningCount') === 0 ? ', and none is a warning or an error' : ''
+  const unknownCount = sumOf(logs, (log) => log.unknownCount)
+  const noWarning = sumOf(logs, (log) => log.unknownWarningCount) === 0 ? ', and none is a warning or an error' : ''
   const unknown = unknownCount === 0 ? '' : `; zktune does not know ${grouped(unknownCount)}${noWarning}`
-  return `Read ${counted(sumOf(logs, 'lineCount'), 'log line')}${unknown}.`
+  return `Read ${counted(
+    sumOf(logs, (log) => log.lineCount),
+    'log line',
+  )}${unknown}.`
 }
 
 type LogFigures = NonNullable<DiagnosedInput['log']>
-
-function sumOf(logs: readonly LogFigures[], field: 'lineCount' | 'unknownCount' | 'unknownWarningCount'): number {
-  return logs.reduce((sum, log) => sum + log[field], 0)
-}
 
 function inputCells({ file, kind, log }: DiagnosedInput): readonly Text[] {
   return log === undefined

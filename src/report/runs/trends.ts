@@ -1,4 +1,5 @@
 /** Saved runs that can be compared with each other, and how the latest differs from the one before. */
+import { groupsOf } from '../../base/kernel/groups.ts'
 import {
   changeText,
   counted,
@@ -57,15 +58,9 @@ interface Trend {
 
 /** The complete runs with the same servers and load, oldest first; the group of the latest run comes first. */
 export function comparableRuns(results: readonly BenchResult[]): readonly (readonly BenchResult[])[] {
-  const groups = new Map<string, BenchResult[]>()
   const complete = results.filter(({ partial, headline }) => !partial && headline.length > 0)
-  for (const result of complete.toSorted((one, other) => other.startedAt.localeCompare(one.startedAt))) {
-    const key = conditionsOf(result)
-    const group = groups.get(key) ?? []
-    groups.set(key, group)
-    group.push(result)
-  }
-  return [...groups.values()].map((group) => group.toReversed())
+  const newestFirst = complete.toSorted((one, other) => other.startedAt.localeCompare(one.startedAt))
+  return groupsOf(newestFirst, conditionsOf).map((group) => group.toReversed())
 }
 
 /** The settings are not among them: a trend shows the effect of changes to a file. */

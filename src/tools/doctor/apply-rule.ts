@@ -3,7 +3,6 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import { grouped } from '../../base/text/numbers.ts'
 import { setting, type Instruction, type InstructionPart } from '../../config/catalogue/instruction.ts'
 import { lacksFix, type Release } from '../../config/catalogue/release.ts'
-import { fixOf } from '../../config/deployment/fix.ts'
 import { SIGNALS } from '../../config/signals/log-signals.ts'
 import { largest, subjectsOf, type EvidenceSet } from './evidence-set.ts'
 import { listText, singularWho, who, type Finding } from './finding.ts'
@@ -55,9 +54,7 @@ export function applyRule(rule: Rule, evidence: EvidenceSet, earlier: readonly F
       happened: textsOf(rule.happened, known).join(' '),
       cause: textsOf([rule.cause], known).join(''),
       isOver: match.isOver === true,
-      fix: rule.fix
-        .map((text) => instructionOf(text, known))
-        .flatMap((step) => (step === null ? [] : fixOf(step, { kind: 'rolling' }))),
+      fix: rule.fix.map((text) => instructionOf(text, known)).filter((step) => step !== null),
       collect: textsOf(rule.collect ?? [], known),
       changes:
         rule.raises === undefined || raiseTo === null ? (match.changes ?? []) : evidence.raise(rule.raises, raiseTo),

@@ -1,10 +1,10 @@
 /** Names a known bug when its trace or its symptom and the release fit. */
 import type { Release } from '../../config/catalogue/release.ts'
-import { fixOf, type Fix } from '../../config/deployment/fix.ts'
+import { versionText } from '../../config/catalogue/release.ts'
 import { openConditions, type Setup } from '../../advice/releases/exposure.ts'
 import { affects, type KnownBug } from '../../advice/releases/known-bug.ts'
 import { KNOWN_BUGS } from '../../advice/releases/known-bugs.ts'
-import { ALL_RELEASES, isOlder, versionText } from '../../advice/releases/release-lines.ts'
+import { ALL_RELEASES, isOlder } from '../../advice/releases/release-lines.ts'
 import type { Certainty } from './diagnosis.ts'
 import type { EvidenceSet } from './evidence-set.ts'
 import { listText, who, type Finding } from './finding.ts'
@@ -111,25 +111,19 @@ function releaseSentence({ bug, release }: TracedBug): string {
   return `The inputs do not show the exact release. The bug is known from ${bug.since[0]} on, and ${fixed}.`
 }
 
-function stepsOf(traced: TracedBug): readonly Fix[] {
+function stepsOf(traced: TracedBug): readonly string[] {
   const { workaround, fixed } = traced.bug
   if (workaround === null) return [upgradeStep(traced)]
-  return fixed.length === 0
-    ? [step(workaround), upgradeStep(traced)]
-    : [upgradeStep(traced), step(`Until then: ${workaround}`)]
+  return fixed.length === 0 ? [workaround, upgradeStep(traced)] : [upgradeStep(traced), `Until then: ${workaround}`]
 }
 
-function upgradeStep({ bug, release }: TracedBug): Fix {
+function upgradeStep({ bug, release }: TracedBug): string {
   const details = `zktune explain ${bug.id} gives the details.`
-  if (bug.fixed.length === 0) return step(`No release fixes ${bug.id}. ${details}`)
+  if (bug.fixed.length === 0) return `No release fixes ${bug.id}. ${details}`
   const nearest = ALL_RELEASES.find(
     (each) => release !== null && isOlder(release, each) && affects(bug, each) === false,
   )
   const target = nearest === undefined ? `a release with the fix (${bug.fixed.join(', ')})` : versionText(nearest)
   const what = bug.side === 'server' ? 'the servers' : 'the ZooKeeper library of the application'
-  return step(`Against ${bug.id}, upgrade ${what} to ${target} or a later patch of that line. ${details}`)
-}
-
-function step(text: string): Fix {
-  return fixOf(text, { kind: 'rolling' })
+  return `Against ${bug.id}, upgrade ${what} to ${target} or a later patch of that line. ${details}`
 }

@@ -1,6 +1,5 @@
 /** Certificates near their end, from handshakes and from readable stores. */
 import { byExpiry, expiresSoon, expiryText } from '../../base/kernel/certificate-date.ts'
-import { fixOf } from '../../config/deployment/fix.ts'
 import { storeDates } from '../../files/server-stores.ts'
 import type { Inputs } from '../inputs/read-inputs.ts'
 import type { Finding } from './finding.ts'
@@ -36,7 +35,7 @@ export function certificateFindings({ certificates, deployments }: Inputs): read
           text: `${expiryText(date)}: ${date.subject}`,
           count: 1,
         })),
-      fix: STEPS.map((text) => fixOf(text, { kind: 'rolling' })),
+      fix: STEPS,
     },
   ]
 }

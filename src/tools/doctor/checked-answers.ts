@@ -1,4 +1,5 @@
 /** The answers that a diagnosis checks for trouble. */
+import { groupedBy } from '../../base/kernel/groups.ts'
 import { grouped } from '../../base/text/numbers.ts'
 import { isKeeper } from '../../harness/ensemble/answers/answer-values.ts'
 import { TIMEOUT_COUNTER } from '../../harness/ensemble/answers/record-counters.ts'
@@ -12,12 +13,8 @@ const OF_CLIENTS = 'an answer to wchs shows no trouble; add mntr or a log'
 /** Leaves out ClickHouse Keeper, counts of watches and the older answers of a long series, and says so. */
 export function checkedAnswers(all: Inputs): { readonly inputs: Inputs; readonly notes: readonly string[] } {
   const keepers = new Set(all.answers.filter(({ answer }) => isKeeper(answer)).map(({ file }) => file))
-  const byFile = new Map<string, InputAnswer[]>()
-  for (const each of all.answers.filter((one) => !keepers.has(one.file) && !isOnlyOfClients(one))) {
-    const own = byFile.get(each.file) ?? []
-    own.push(each)
-    byFile.set(each.file, own)
-  }
+  const checked = all.answers.filter((one) => !keepers.has(one.file) && !isOnlyOfClients(one))
+  const byFile = groupedBy(checked, ({ file }) => file)
   const connections = all.connections.filter(({ file }) => !keepers.has(file))
   const read = new Set([...byFile.keys(), ...connections.map(({ file }) => file)])
   const long = [...byFile].filter(([, own]) => own.length > DETAILED_ANSWERS)

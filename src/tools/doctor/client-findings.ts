@@ -2,7 +2,6 @@
 import { DAY_SECONDS, MIB } from '../../base/kernel/units.ts'
 import { counted, grouped, sizeText } from '../../base/text/numbers.ts'
 import { setting, type Instruction } from '../../config/catalogue/instruction.ts'
-import { fixOf } from '../../config/deployment/fix.ts'
 import { clientText, loadSourceText, type LoadSource } from '../../config/production/client-load.ts'
 import { CAUSE_FIXES } from '../../config/production/latency/cause-fixes.ts'
 import {
@@ -170,7 +169,7 @@ function riskFinding(first: FoundRisk, others: readonly FoundRisk[], evidence: E
       riskText(risk) + (others.length === 0 ? '' : ` The inputs show ${counted(others.length, 'more such risk')}.`),
     cause: trigger,
     evidence: named.map(evidenceOf),
-    fix: rolling(precaution === null ? [cure, ...steps(wanted)] : [precaution, ...steps(wanted), cure]),
+    fix: precaution === null ? [cure, ...steps(wanted)] : [precaution, ...steps(wanted), cure],
     changes: key === null ? [] : evidence.raise(key, wanted),
     collect: [
       risk.client?.address === null && CONS,
@@ -234,7 +233,7 @@ function rewriteFindings(facts: ClientFacts, others: readonly Finding[]): readon
       cause:
         'Each write logs the whole value on every server, and the latest writes stay in the heap. A server stops when its disk is full.',
       evidence: [{ file: facts.data.activity.recent.folder, line: null, time: null, text, count: 1 }],
-      fix: rolling([FEWER_LARGE_WRITES, 'Until then, check that the disk holds the log between two purges.']),
+      fix: [FEWER_LARGE_WRITES, 'Until then, check that the disk holds the log between two purges.'],
       collect: source.client?.address === null ? [CONS] : [],
     },
   ]
@@ -245,8 +244,4 @@ export function pollingNotes(facts: ClientFacts, named: readonly Pick<Finding, '
   const reads = heavyLoad(facts, 'read')
   if (!reads?.client || named.some(({ source }) => source !== undefined)) return []
   return [`${loadSourceText(reads)} The writes of a server wait behind such reads. ${CAUSE_FIXES['costly-reads']}`]
-}
-
-function rolling(steps: readonly Instruction[]): Finding['fix'] {
-  return steps.map((step) => fixOf(step, { kind: 'rolling' }))
 }

@@ -1,4 +1,5 @@
 /** The limits of a diagnosis: messages that zktune does not know, text that it could not read, and inputs that it lacks. */
+import { groupedBy } from '../../base/kernel/groups.ts'
 import { grouped, percent } from '../../base/text/numbers.ts'
 import { SIGNALS, type SignalId } from '../../config/signals/log-signals.ts'
 import type { DiagnosedInput } from '../inputs/diagnosed-input.ts'
@@ -18,13 +19,10 @@ const SHUTDOWN_MS = 30_000
 /** The entries of other programs come last. Errors come before warnings, and those with an exception first. */
 export function unknownMessages(evidence: EvidenceSet, findings: readonly Finding[]): readonly UnknownMessage[] {
   const bugs = findings.flatMap((finding) => finding.bugs ?? [])
-  const groups = new Map<string, [UnknownEntry, ...UnknownEntry[]]>()
-  for (const entry of evidence.logs.flatMap(({ unknown }) => unknown)) {
-    if (entry.traces.some((id) => bugs.includes(id))) continue
-    const group = groups.get(entry.pattern)
-    if (group === undefined) groups.set(entry.pattern, [entry])
-    else group.push(entry)
-  }
+  const entries = evidence.logs
+    .flatMap(({ unknown }) => unknown)
+    .filter(({ traces }) => !traces.some((id) => bugs.includes(id)))
+  const groups = groupedBy(entries, ({ pattern }) => pattern)
   const weightOf = ({ level, exception, isOfZooKeeper, isFatal, isHosted, source }: UnknownEntry): number =>
     4 * Number(isOfZooKeeper || isFatal || (source.isServer && isHosted !== true)) +
     2 * Number(level === 'error') +

@@ -2,7 +2,6 @@
 import { commandLine } from '../../base/text/command-line.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { parseRelease } from '../../config/catalogue/release.ts'
-import { fixOf } from '../../config/deployment/fix.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { driftSentence } from '../../advice/explain/drift-text.ts'
 import { driftOf, type Drift } from '../../advice/explain/drift.ts'
@@ -79,7 +78,7 @@ function findingOf(
         text: key,
         count: 1,
       })),
-      fix: steps.map((step) => fixOf(step, { kind: 'rolling' })),
+      fix: steps,
     },
   ]
 }

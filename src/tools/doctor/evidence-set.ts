@@ -1,4 +1,5 @@
 /** The observations of all inputs on one timeline. A rule takes the events that it explains, so that each counts once. */
+import { groupedBy } from '../../base/kernel/groups.ts'
 import { parseRelease, type Release } from '../../config/catalogue/release.ts'
 import type { Facts } from '../../config/production/production.ts'
 import type { CalculatedSize } from '../../advice/judgement/sizes/advice.ts'
@@ -63,6 +64,15 @@ interface GivenInputs {
   readonly memberCount: number
 }
 
+const ONLY_LOGS: GivenInputs = {
+  hasSnapshot: false,
+  hasMetrics: false,
+  hasConfiguration: false,
+  servesNow: false,
+  isWholeNow: false,
+  memberCount: 0,
+}
+
 /** A value that a fix raises. */
 export interface RaisedValue {
   readonly key: string
@@ -72,51 +82,30 @@ export interface RaisedValue {
 }
 
 export class EvidenceSet {
+  readonly release: Release | null
+  readonly logs: readonly LogObservations[]
+  readonly sizing: EvidenceParts['sizing']
+  readonly given: GivenInputs
   readonly notes: string[] = []
   /** The events that a rule has weighed and found normal. */
   readonly excused: SignalEvent[] = []
   /** The events that are no incident, and not harmless either. */
   readonly doubted = new Set<SignalEvent>()
   readonly #parts: EvidenceParts
-  readonly #bySignal = new Map<SignalId, SignalEvent[]>()
+  readonly #bySignal: ReadonlyMap<SignalId, readonly SignalEvent[]>
   readonly #explained = new Set<SignalEvent>()
   readonly #names: ReadonlyMap<SourceProcess, string>
 
   constructor(parts: EvidenceParts) {
     this.#parts = parts
-    for (const event of inOrder(parts.events)) {
-      const list = this.#bySignal.get(event.signal) ?? []
-      this.#bySignal.set(event.signal, list)
-      list.push(event)
-    }
+    this.release = parts.release
+    this.logs = parts.logs
+    this.sizing = parts.sizing
+    this.given = parts.given ?? ONLY_LOGS
+    this.#bySignal = groupedBy(inOrder(parts.events), ({ signal }) => signal)
     this.#names = sourceNames([
       ...new Set([...parts.logs.flatMap(({ sources }) => sources), ...parts.events.map(({ source }) => source)]),
     ])
-  }
-
-  get release(): Release | null {
-    return this.#parts.release
-  }
-
-  get logs(): readonly LogObservations[] {
-    return this.#parts.logs
-  }
-
-  get sizing(): EvidenceParts['sizing'] {
-    return this.#parts.sizing
-  }
-
-  get given(): GivenInputs {
-    return (
-      this.#parts.given ?? {
-        hasSnapshot: false,
-        hasMetrics: false,
-        hasConfiguration: false,
-        servesNow: false,
-        isWholeNow: false,
-        memberCount: 0,
-      }
-    )
   }
 
   /** The release of the server or the Java client at the time of the event, as its own log has it; null: unknown. */
@@ -203,7 +192,7 @@ export class EvidenceSet {
   isFiltered(event: SignalEvent): boolean {
     const log = this.#logOf(event.source)
     if (log === undefined || !this.lacksInfo(event)) return false
-    return hasStart(log) || log.lineCount >= EXCERPT_LINES_MAX || this.#parts.logs.length > 1
+    return hasStart(log) || log.lineCount >= EXCERPT_LINES_MAX || this.logs.length > 1
   }
 
   /** Also true for a paste, in which the warnings count although the lines after them are unknown. */
@@ -224,7 +213,7 @@ export class EvidenceSet {
   /** The time of the last line in the logs of this server. */
   endMs(event: SignalEvent): number {
     const name = this.nameOf(event)
-    const own = this.#parts.logs.filter(({ sources }) => sources.some((source) => this.nameOf({ source }) === name))
+    const own = this.logs.filter(({ sources }) => sources.some((source) => this.nameOf({ source }) === name))
     return Math.max(event.lastMs, ...own.map(({ lastMs }) => lastMs))
   }
 
@@ -239,7 +228,7 @@ export class EvidenceSet {
 
   /** The lines of a signal that is only counted. */
   lineCount(signal: SignalId): number {
-    return this.#parts.logs.reduce((sum, { counts }) => sum + (counts.get(signal) ?? 0), 0)
+    return this.logs.reduce((sum, { counts }) => sum + (counts.get(signal) ?? 0), 0)
   }
 
   /** As the servers last reported it; null: none did. */
@@ -302,11 +291,11 @@ export class EvidenceSet {
 
   /** Only files of this server alone, because the times of a file do not tell who wrote its lines. */
   #logsOf(id: string): readonly LogObservations[] {
-    return this.#parts.logs.filter(({ sources }) => sources.length === 1 && String(sources[0]?.id) === id)
+    return this.logs.filter(({ sources }) => sources.length === 1 && String(sources[0]?.id) === id)
   }
 
   #logOf(source: SourceProcess): LogObservations | undefined {
-    return this.#parts.logs.find(({ sources }) => sources.includes(source))
+    return this.logs.find(({ sources }) => sources.includes(source))
   }
 }
 

@@ -1,7 +1,6 @@
 /** The findings of lint and fsck that keep a server from working. */
 import { assumed, doubtTexts } from '../../config/catalogue/knowledge.ts'
 import { undoText } from '../../config/catalogue/undo.ts'
-import { fixOf, type Fix } from '../../config/deployment/fix.ts'
 import { harmOf } from '../../advice/lint/harm.ts'
 import type { LintFinding } from '../../advice/lint/lint-rule.ts'
 import { RULE_TEXTS } from '../../advice/lint/rule-texts.ts'
@@ -52,9 +51,7 @@ export function configurationErrors(
       happened: sentence(message),
       cause: effect,
       evidence: [{ file, line, time: null, text: `lint: ${rule}`, count: 1 }],
-      fix: stepsOf(
-        rollout?.kind === 'steps' ? [`${mend} ${rollout.why}`, ...rollout.steps, ...rollback] : [mend, ...rollback],
-      ),
+      fix: rollout?.kind === 'steps' ? [`${mend} ${rollout.why}`, ...rollout.steps, ...rollback] : [mend, ...rollback],
     }
   })
 }
@@ -85,12 +82,7 @@ export function damagedFiles(evidence: EvidenceSet, { folder, start, findings }:
         .slice(0, 3)
         .map(({ where, rule }) => ({ file: where, line: null, time: null, text: `fsck: ${rule}`, count: 1 })),
       commands: first.commands ?? [],
-      fix: stepsOf([first.mend, ...(own.length > 1 || first.lastResort !== undefined ? [MORE_IN_FSCK] : [])]),
+      fix: [first.mend, ...(own.length > 1 || first.lastResort !== undefined ? [MORE_IN_FSCK] : [])],
     },
   ]
-}
-
-/** lint and fsck have worded these steps for the user's files. */
-function stepsOf(texts: readonly string[]): readonly Fix[] {
-  return texts.map((text) => fixOf(text, { kind: 'rolling' }))
 }

@@ -1,6 +1,9 @@
 /** The conclusion of one rule, and the incident that it becomes. */
+import { groupsOf } from '../../base/kernel/groups.ts'
 import { listed } from '../../base/kernel/list-text.ts'
 import { counted } from '../../base/text/numbers.ts'
+import type { Instruction } from '../../config/catalogue/instruction.ts'
+import { ROLLING } from '../../config/catalogue/rollout-steps.ts'
 import { fixOf, type Fix } from '../../config/deployment/fix.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { inUserFormat } from '../../config/deployment/user-format.ts'
@@ -23,7 +26,7 @@ export interface Finding
   /** The ids of known bugs. */
   readonly bugs?: readonly string[]
   /** One for each step. */
-  readonly fix: readonly Fix[]
+  readonly fix: readonly Instruction[]
   readonly changes?: readonly RaisedValue[]
   readonly commands?: Incident['commands']
   readonly collect?: Incident['collect']
@@ -80,7 +83,7 @@ export function incidentOf(evidence: EvidenceSet, finding: Finding, view: Server
       ...samplesOf(causes, (each) => `${each.signal} ${evidence.nameOf(each)}`).slice(0, CAUSE_LINES_MAX),
       ...samplesOf(effects.filter(isTelling), ({ signal }) => signal).slice(0, EFFECT_LINES_MAX),
     ],
-    fix: finding.fix.map((step) => worded(step).mend),
+    fix: finding.fix.map((step) => worded(fixOf(step, ROLLING)).mend),
     commands: finding.commands ?? [],
     changes: changes.map(changeOf),
     collect,
@@ -95,28 +98,20 @@ function isTelling({ signal, subject }: SignalEvent): boolean {
 
 /** One line for each group: the one with the largest amount. */
 function samplesOf(events: readonly SignalEvent[], keyOf: (each: SignalEvent) => string): readonly Evidence[] {
-  const groups = new Map<string, SignalEvent[]>()
   const top = largest(events)
-  if (top !== undefined && events.every(({ signal }) => signal === top.signal)) groups.set(keyOf(top), [])
-  for (const each of events)
-    groups
-      .set(keyOf(each), groups.get(keyOf(each)) ?? [])
-      .get(keyOf(each))
-      ?.push(each)
-  return [...groups.values()].flatMap((group) => {
-    const sample = largest(group)
-    if (sample === undefined) return []
-    const { source, line, atMs, quote, period } = sample
+  const leading = top !== undefined && events.every(({ signal }) => signal === top.signal) ? keyOf(top) : null
+  const isLeading = ([first]: readonly [SignalEvent, ...SignalEvent[]]): number => Number(keyOf(first) === leading)
+  const groups = groupsOf(events, keyOf).sort((one, other) => isLeading(other) - isLeading(one))
+  return groups.map((group) => {
+    const { source, line, atMs, quote, period } = largest(group) ?? group[0]
     const text = period === undefined ? quote : `${quote} (${PERIODS[period]})`
-    return [
-      {
-        file: source.file,
-        line: line === 0 ? null : line,
-        time: timeText(atMs),
-        text,
-        count: period === undefined ? countOf(group) : 1,
-      },
-    ]
+    return {
+      file: source.file,
+      line: line === 0 ? null : line,
+      time: timeText(atMs),
+      text,
+      count: period === undefined ? countOf(group) : 1,
+    }
   })
 }
 

@@ -3,7 +3,6 @@ import { durationText } from '../../base/kernel/duration-text.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { counted, grouped, sizeText } from '../../base/text/numbers.ts'
 import { PURGE_KEY, type Provision } from '../../advice/sizing/provision.ts'
-import { fixOf } from '../../config/deployment/fix.ts'
 import type { Finding } from './finding.ts'
 import type { FolderListing, ListedFile } from '../inputs/folder-listing.ts'
 import { ANY_SERVER, sourceProcess, timeless, type SignalEvent } from '../inputs/observations.ts'
@@ -65,7 +64,7 @@ export function piledUpFiles(listings: readonly FolderListing[], { values, hasFi
       'Search the log of the server for "Purge task". If that task is not scheduled, the server has no purge interval.',
       `Set ${PURGE_KEY}=${hours ?? 1} in the file or the variable that the server reads, and restart one server at a time. The purge runs at the start.`,
       'If the task fails, let the user of the server delete files in its data folders.',
-    ].map((text) => fixOf(text, { kind: 'rolling' })),
+    ],
   }))
 }
 

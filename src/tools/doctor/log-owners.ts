@@ -1,6 +1,5 @@
 /** Finds the process of a log that names neither a server nor a client, such as a GC log. */
 import { basename, dirname } from 'node:path'
-import { fixOf } from '../../config/deployment/fix.ts'
 import { only, startOf } from './evidence-set.ts'
 import { listText, type Finding } from './finding.ts'
 import { NO_TIME, type LogObservations, type SignalEvent, type SourceProcess } from '../inputs/observations.ts'
@@ -72,7 +71,7 @@ export function withOwnerDoubt(finding: Finding): Finding {
     ...finding,
     certainty: 'possible',
     cause: `The owner of ${files} is unknown: it can be a server or a client. ${cause}`,
-    fix: [fixOf(check, { kind: 'rolling' }), ...fix],
+    fix: [check, ...fix],
     changes: [],
   }
 }

@@ -1,5 +1,4 @@
 /** Kubernetes starts the servers, so the state of a pod replaces the guesses about a missing one. */
-import { fixOf } from '../../config/deployment/fix.ts'
 import type { UnreadyPod } from '../inputs/cluster-pods.ts'
 import type { EvidenceSet } from './evidence-set.ts'
 import { listText, type Finding } from './finding.ts'
@@ -36,7 +35,7 @@ export function withDownPods(
       title: down.length === 1 ? `The server in ${names} is down` : `The servers in ${names} are down`,
       happened: `The ensemble has ${podCount - down.length} of its ${podCount} pods left${hasMajority ? '' : ', which is not a majority'}.`,
       cause: down.map(({ state }) => state).join(' '),
-      fix: steps.map((step) => fixOf(step, { kind: 'rolling' })),
+      fix: steps,
     },
   ]
 }

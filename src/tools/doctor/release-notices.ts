@@ -1,9 +1,8 @@
 /** The serious bugs of the releases that the inputs name. */
-import { parseRelease, type Release } from '../../config/catalogue/release.ts'
+import { parseRelease, type Release, versionText } from '../../config/catalogue/release.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import type { Setup } from '../../advice/releases/exposure.ts'
-import { versionText } from '../../advice/releases/release-lines.ts'
 import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../advice/releases/release-notice.ts'
 import type { EvidenceSet } from './evidence-set.ts'
 import type { InputAnswer } from '../inputs/read-inputs.ts'

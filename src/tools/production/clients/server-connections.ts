@@ -2,6 +2,7 @@
 import { highest, sumOf } from '../../../base/kernel/amounts.ts'
 import type { LimitUse } from '../../../advice/sizing/hard-limits.ts'
 import { Trend, type SteadyGrowth } from '../../../advice/sizing/trend.ts'
+import { groupedBy } from '../../../base/kernel/groups.ts'
 import type { Connection } from '../../../harness/ensemble/answers/connections.ts'
 import type { ConnectionList } from '../../inputs/read-inputs.ts'
 
@@ -63,13 +64,7 @@ export function packetsOf({ earlier }: ServerConnections, connection: Connection
 }
 
 export function byAddress(connections: Iterable<Connection>): ReadonlyMap<string, readonly Connection[]> {
-  const groups = new Map<string, Connection[]>()
-  for (const each of connections) {
-    const group = groups.get(each.address) ?? []
-    group.push(each)
-    groups.set(each.address, group)
-  }
-  return groups
+  return groupedBy(connections, ({ address }) => address)
 }
 
 /** One for each address and client port. Source: NettyServerCnxnFactory.channelActive. */

@@ -1,8 +1,9 @@
 /** The facts that need single events: the live heap after a collection, the longest pause and the longest sync. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
+import { groupsOf } from '../../../base/kernel/groups.ts'
 import { FACT_KINDS } from '../../../config/production/fact-kinds.ts'
 import { factsFrom, type Fact, type Facts, type Period } from '../../../config/production/production.ts'
-import { groupsOf, metricOf, lowerMedian, usualStepMs, type History, type Labels, type Series } from './series.ts'
+import { metricOf, lowerMedian, usualStepMs, type History, type Labels, type Series } from './series.ts'
 import { serverKey } from './server-labels.ts'
 
 /** The limits of the longest event. */

@@ -1,10 +1,11 @@
 /** The daily growth of data, clients and writes, from the facts of each day. */
+import { groupsOf } from '../../../base/kernel/groups.ts'
 import { DAY_MS } from '../../../base/kernel/units.ts'
 import { DAILY_GROWTH } from '../../../config/production/growth.ts'
 import type { Fact, Facts, FigureName, Period } from '../../../config/production/production.ts'
 import { answerFacts } from '../answer-facts.ts'
 import type { TimedAnswer } from './history-readings.ts'
-import { groupsOf, lowerMedian } from './series.ts'
+import { lowerMedian } from './series.ts'
 
 interface Point {
   readonly day: number

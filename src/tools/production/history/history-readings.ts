@@ -1,10 +1,11 @@
 /** Turns series into the answers that the servers gave at each time. The meaning of a counter is not known here. */
+import { groupsOf } from '../../../base/kernel/groups.ts'
 import type { NamedValue } from '../../../harness/ensemble/answers/answer-names.ts'
 import { isRecordCounter } from '../../../harness/ensemble/answers/record-counters.ts'
 import type { ServerAnswer } from '../../../harness/ensemble/answers/server-answer.ts'
 import type { InputAnswer } from '../../inputs/read-inputs.ts'
 import { isBeforeGap } from '../simultaneous-peak.ts'
-import { groupsOf, LOOKBACK_MS, metricOf, namerFor, usualStepMs, type History, type Series } from './series.ts'
+import { LOOKBACK_MS, metricOf, namerFor, usualStepMs, type History, type Series } from './series.ts'
 import { serverKey } from './server-labels.ts'
 
 export type TimedAnswer = InputAnswer & { readonly timeMs: number }

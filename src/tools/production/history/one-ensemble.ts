@@ -1,10 +1,11 @@
 /** Refuses a history with several ensembles, whose sum would describe none of them. */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { groupsOf } from '../../../base/kernel/groups.ts'
 import { durationArgument } from '../../../base/kernel/quantity.ts'
 import { commandLine } from '../../../base/text/command-line.ts'
 import { counted } from '../../../base/text/numbers.ts'
 import { matches, selectorText, type HistoryInput, type Matcher } from '../../../config/production/history-input.ts'
-import { groupsOf, lowerMedian, namerFor, type Labels, type Series } from './series.ts'
+import { lowerMedian, namerFor, type Labels, type Series } from './series.ts'
 import { ENSEMBLE_LABELS, matcherFor, SERVER_LABELS, serverKey, serverName } from './server-labels.ts'
 
 type Ensemble = readonly Labels[]

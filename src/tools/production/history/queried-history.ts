@@ -1,6 +1,7 @@
 /** Finds one ensemble in Prometheus, and queries the series that the record needs. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
+import { groupsOf } from '../../../base/kernel/groups.ts'
 import { publicInput } from '../../../base/kernel/secret.ts'
 import { DAY_MS } from '../../../base/kernel/units.ts'
 import { dateText } from '../../../base/text/numbers.ts'
@@ -15,7 +16,7 @@ import { isEventSeries } from './event-facts.ts'
 import { isReadingValue } from './history-readings.ts'
 import { checkOneEnsemble, selectedServers } from './one-ensemble.ts'
 import { PrometheusApi, type ApiOptions, type Range } from './prometheus-api.ts'
-import { groupsOf, incompleteNotes, metricOf, namerFor, type History, type Labels, type Series } from './series.ts'
+import { incompleteNotes, metricOf, namerFor, type History, type Labels, type Series } from './series.ts'
 import { matcherFor, serverKey, serverLabeller, serverMatchers } from './server-labels.ts'
 import { throttlingSelector, throttlingSeries } from './throttled-series.ts'
 

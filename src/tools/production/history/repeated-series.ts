@@ -1,14 +1,6 @@
 /** Servers that are in a history twice, as with two replicas of Prometheus or two Services for one pod. */
-import {
-  groupsOf,
-  LOOKBACK_MS,
-  metricOf,
-  namerFor,
-  usualStepMs,
-  type History,
-  type Labels,
-  type Series,
-} from './series.ts'
+import { groupsOf } from '../../../base/kernel/groups.ts'
+import { LOOKBACK_MS, metricOf, namerFor, usualStepMs, type History, type Labels, type Series } from './series.ts'
 import { serverKey, serverName } from './server-labels.ts'
 
 interface Repetition {

@@ -1,4 +1,5 @@
 /** Time series, as the HTTP API of Prometheus returns them. */
+import { groupsOf } from '../../../base/kernel/groups.ts'
 import { isRecord } from '../../../base/kernel/shape.ts'
 import { namedValues, type NamedValue } from '../../../harness/ensemble/answers/answer-names.ts'
 
@@ -100,17 +101,6 @@ export function namerFor(all: readonly Labels[]): (labels: Labels, value?: strin
   const hasSum = (name: string): boolean => metrics.has(`${name}_sum`)
   return (labels, value = '1') =>
     namedValues({ form: 'prometheus', name: metricOf(labels), labels, value }, null, hasSum)
-}
-
-export function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string | number): [Item, ...Item[]][] {
-  const groups = new Map<string | number, [Item, ...Item[]]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [item])
-    else group.push(item)
-  }
-  return [...groups.values()]
 }
 
 /** The lower median; 0 without values. */

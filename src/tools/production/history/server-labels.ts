@@ -1,6 +1,7 @@
 /** The labels that tell servers and ensembles apart. */
+import { groupsOf } from '../../../base/kernel/groups.ts'
 import { anyValue, type Matcher } from '../../../config/production/history-input.ts'
-import { groupsOf, type Labels } from './series.ts'
+import { type Labels } from './series.ts'
 
 export const ENSEMBLE_LABELS = [
   'job',

@@ -1,4 +1,5 @@
 /** cAdvisor's metrics in a history. They come from another job, and share only the pod with those of a server. */
+import { groupsOf } from '../../../base/kernel/groups.ts'
 import { anyValue, selectorText } from '../../../config/production/history-input.ts'
 import type {
   ObservedLatency,
@@ -7,7 +8,7 @@ import type {
 } from '../../../config/production/latency/observed-latency.ts'
 import { CADVISOR_COUNTS, serverContainerOf } from '../../inputs/cpu-stat.ts'
 import { throttlingOf } from '../latency/added-evidence.ts'
-import { groupsOf, metricOf, type Labels, type Series } from './series.ts'
+import { metricOf, type Labels, type Series } from './series.ts'
 import { podOf } from './server-labels.ts'
 
 /** Null: the servers are no pods. */

@@ -1,5 +1,6 @@
 /** Adds GC logs, logs and throttling to the counted latency, each with its server. */
 import { basename, dirname, join } from 'node:path'
+import { groupedBy } from '../../../base/kernel/groups.ts'
 import type { ServerName } from '../../../config/production/latency/breakdown.ts'
 import type { ObservedLatency, Throttling } from '../../../config/production/latency/observed-latency.ts'
 import { numberOf } from '../../../harness/ensemble/server-figures.ts'
@@ -41,16 +42,12 @@ export function withEvidence(latency: ObservedLatency, inputs: Evidence, logs: L
 
 /** Several readings of one container give the time between them. */
 export function throttlingOf(stats: readonly CpuStat[], servers: readonly ServerName[]): readonly Throttling[] {
-  const groups = new Map<string | ServerName, CpuStat[]>()
   const files = [...new Set(stats.map(({ file }) => file))]
-  for (const stat of stats) {
-    const key = stat.container
+  const groups = groupedBy(stats, (stat) =>
+    stat.container
       ? [stat.namespace, stat.container, stat.cgroup].join()
-      : (ownerOf(stat.file, files, servers) ?? unownedKey(stat.file))
-    const readings = groups.get(key) ?? []
-    readings.push(stat)
-    groups.set(key, readings)
-  }
+      : (ownerOf(stat.file, files, servers) ?? unownedKey(stat.file)),
+  )
   const hasNamespaces = new Set(stats.flatMap(({ namespace }) => namespace || [])).size > 1
   return [...groups].flatMap(([key, readings]) => {
     const last = readings.sort((one, other) => one.periods - other.periods).at(-1)
