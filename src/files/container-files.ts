@@ -1,5 +1,5 @@
 /** The ZooKeeper servers in Compose files, Kubernetes manifests and files of variables. */
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, join, posix, resolve } from 'node:path'
 
 import { Secret } from '../base/kernel/secret.ts'
@@ -40,6 +40,7 @@ import { secretFile, type DeployedServer, type TextFile } from '../config/deploy
 import { findEntry, readProperties } from '../config/zoocfg/properties.ts'
 import { YamlNode } from '../config/formats/yaml-node.ts'
 import { savedScript } from './jvm-files.ts'
+import { isFolder } from './optional-file.ts'
 import { besidePath } from './user-files.ts'
 import type { UserFiles } from './user-files.ts'
 
@@ -507,7 +508,7 @@ function filesBeside(file: string, files: UserFiles): FilesBeside {
   const textAt = (path: string): string | null => files.decoded(path)?.text ?? null
   return {
     read: (path) => textAt(besidePath(file, path)),
-    isFolder: (path) => statSync(besidePath(file, path), { throwIfNoEntry: false })?.isDirectory() === true,
+    isFolder: (path) => isFolder(besidePath(file, path)),
     // A manifest from a cluster has no folder.
     manifests: () =>
       (existsSync(folder) ? readdirSync(folder) : [])

@@ -1,6 +1,7 @@
 /** A quick look into the newest data files of Apache, for settings that must fit the data. `zktune fsck` reads all files. */
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { ifReadable } from './optional-file.ts'
 
 const SIZE_MAX_BYTES = 256 * 1024 ** 2
 const LOG_HEADER_BYTES = 16
@@ -32,10 +33,7 @@ function newest(folder: string, names: readonly string[], kind: 'log' | 'snapsho
   const [name] = names
     .filter((each) => new RegExp(`^${kind}\\.[0-9a-f]+$`).test(each))
     .sort((one, other) => other.length - one.length || (other < one ? -1 : 1))
-  try {
-    const path = join(folder, name ?? '')
-    return name === undefined || statSync(path).size > SIZE_MAX_BYTES ? null : readFileSync(path)
-  } catch {
-    return null // no permission, or purged meanwhile
-  }
+  if (name === undefined) return null
+  const path = join(folder, name)
+  return ifReadable(() => (statSync(path).size > SIZE_MAX_BYTES ? null : readFileSync(path)))
 }

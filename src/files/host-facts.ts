@@ -5,6 +5,7 @@ import { fileSystemType } from '../base/io/file-system-type.ts'
 import { openFilesLimit, usableCores, usableMemoryBytes } from '../base/io/machine-room.ts'
 import type { FolderFacts, HostFacts } from '../config/deployment/host-facts.ts'
 import { hasHardQuota, largestRecordBytes } from './data-facts.ts'
+import { ifReadable } from './optional-file.ts'
 import { programAt } from './port-owner.ts'
 
 /**
@@ -72,9 +73,5 @@ function numberIn(file: string): number | null {
 }
 
 function textIn(file: string): string | null {
-  try {
-    return readFileSync(file, 'utf8')
-  } catch {
-    return null // not Linux, or unreadable
-  }
+  return ifReadable(() => readFileSync(file, 'utf8'))
 }

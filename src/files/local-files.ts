@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path'
 
 import { readInputFile } from '../base/io/input-file.ts'
 import type { LocalFiles } from '../advice/lint/security/risk-check.ts'
+import { ifReadable } from './optional-file.ts'
 import { storeDates } from './server-stores.ts'
 
 const OTHERS_READ = 0o4
@@ -23,11 +24,7 @@ export const LOCAL_FILES: LocalFiles = {
   },
   storeDates,
   textOf(path) {
-    try {
-      // A configuration may name a pipe or a device.
-      return statSync(path).isFile() ? readInputFile(path).toString('latin1') : null
-    } catch {
-      return null
-    }
+    // A configuration may name a pipe or a device.
+    return ifReadable(() => (statSync(path).isFile() ? readInputFile(path).toString('latin1') : null))
   },
 }

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { ifReadable } from './optional-file.ts'
 import os from 'node:os'
 
 const HOSTS_FILE = '/etc/hosts'
@@ -16,17 +17,10 @@ function ownNames(): ReadonlySet<string> {
   const hostName = os.hostname().toLowerCase()
   // A server list often has the short name where the host has the long one, and the other way round.
   const names = [hostName, hostName.replace(/\..*/, '')]
-  for (const line of hostsFile().split('\n')) {
+  const hosts = ifReadable(() => readFileSync(HOSTS_FILE, 'utf8')) ?? ''
+  for (const line of hosts.split('\n')) {
     const [address = '', ...others] = line.replace(/#.*/, '').trim().toLowerCase().split(/\s+/)
     if (own.has(address) || address.startsWith('127.')) names.push(...others)
   }
   return new Set([...own, ...names.filter((name) => name !== '')])
-}
-
-function hostsFile(): string {
-  try {
-    return readFileSync(HOSTS_FILE, 'utf8')
-  } catch {
-    return '' // not there, or unreadable
-  }
 }

@@ -6,6 +6,7 @@ import { CONFIGURATION_BYTES_MAX, readInputFile } from '../base/io/input-file.ts
 import { noFindings } from '../config/zoocfg/findings.ts'
 import { readMembers } from '../config/zoocfg/members.ts'
 import { readZooCfg } from '../config/zoocfg/zoo-cfg.ts'
+import { ifReadable } from './optional-file.ts'
 import { isOwnName } from './own-names.ts'
 
 /** The packages of Debian, Red Hat, Confluent and Homebrew. Each creates its dataDir, also if no server ever runs. */
@@ -46,20 +47,10 @@ export function whyElsewhere(
 }
 
 function dataDirIn(file: string): string | null {
-  try {
-    return (
-      readZooCfg(file, readInputFile(file, CONFIGURATION_BYTES_MAX).toString('latin1')).settings.get('dataDir')
-        ?.value ?? null
-    )
-  } catch {
-    return null // not installed
-  }
+  const text = ifReadable(() => readInputFile(file, CONFIGURATION_BYTES_MAX).toString('latin1'))
+  return readZooCfg(file, text ?? '').settings.get('dataDir')?.value ?? null
 }
 
 function realPath(path: string | null): string | null {
-  try {
-    return path === null ? null : realpathSync(path)
-  } catch {
-    return path
-  }
+  return path === null ? null : (ifReadable(() => realpathSync(path)) ?? path)
 }

@@ -1,5 +1,6 @@
 /** Finds the program that listens on a TCP port, in /proc of Linux. It opens no connection. */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
+import { ifReadable } from './optional-file.ts'
 
 const LISTENING = '0A'
 /** These hold a port for a server in a container, or for one that they start. */
@@ -12,7 +13,9 @@ const GO_BETWEEN = /^(docker|rootless|conmon|pasta|slirp|systemd)/
 export function programAt(port: number, address: string | null): string | null {
   const sockets = socketsAt(port, address)
   for (const pid of sockets.length === 0 ? [] : namesIn('/proc').filter((name) => /^\d+$/.test(name))) {
-    const files = namesIn(`/proc/${pid}/fd`).map((name) => orEmpty(() => readlinkSync(`/proc/${pid}/fd/${name}`)))
+    const files = namesIn(`/proc/${pid}/fd`).map(
+      (name) => ifReadable(() => readlinkSync(`/proc/${pid}/fd/${name}`)) ?? '',
+    )
     if (!files.some((file) => sockets.includes(file))) continue
     const name = textOf(`/proc/${pid}/comm`).trim()
     const isZooKeeper =
@@ -37,18 +40,9 @@ function socketsAt(port: number, address: string | null): readonly string[] {
 }
 
 function namesIn(folder: string): readonly string[] {
-  return orEmpty(() => readdirSync(folder).join('\n')).split('\n')
+  return ifReadable(() => readdirSync(folder)) ?? []
 }
 
 function textOf(file: string): string {
-  return orEmpty(() => readFileSync(file, 'utf8'))
-}
-
-/** Processes end at any time, and those of other users are closed. */
-function orEmpty(read: () => string): string {
-  try {
-    return read()
-  } catch {
-    return ''
-  }
+  return ifReadable(() => readFileSync(file, 'utf8')) ?? ''
 }

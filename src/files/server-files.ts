@@ -1,5 +1,5 @@
 /** Reads the ZooKeeper configurations that a user names, in every format that zktune accepts. All commands read them here. */
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 
 import { CONFIGURATION_BYTES_MAX, readInputFile } from '../base/io/input-file.ts'
@@ -8,6 +8,7 @@ import { ALL_KNOWN } from '../config/catalogue/knowledge.ts'
 import { relevantObjects } from '../config/formats/large-manifest.ts'
 import { hbaseEnvironment, jvmBeside } from './jvm-files.ts'
 import { ZktuneError, shownFacts } from '../base/kernel/errors.ts'
+import { ifReadable } from './optional-file.ts'
 import { whyElsewhere } from './own-server.ts'
 import { decodedText, formatOf, isOtherFormat } from '../config/formats/configuration-format.ts'
 import { readHadoopXml } from '../config/formats/hadoop-xml.ts'
@@ -30,7 +31,7 @@ import { besidePath, UserFiles } from './user-files.ts'
 import { NO_SETTING, otherContent } from '../config/formats/other-content.ts'
 import { isTemplate, maskedScript, TEMPLATE_ENDING, templateSettings } from '../config/formats/template.ts'
 import { hostFactsOf } from './host-facts.ts'
-import { checkedText, STDIN } from './profile-files.ts'
+import { checkedText, STDIN, whatIsAt } from './profile-files.ts'
 import { areFellowMembers, differentResources, differentSettings } from './one-ensemble.ts'
 import { gather } from '../base/kernel/problems.ts'
 import { listed } from '../base/kernel/list-text.ts'
@@ -60,7 +61,7 @@ export function isConfigurationName(argument: string): boolean {
  * @throws ZktuneError BadConfigValue when there is none
  */
 export function configurationsAt(path: string): readonly string[] {
-  if (!isFolder(path)) return [path]
+  if (whatIsAt(path) !== 'folder') return [path]
   const all = [...configurationsBelow(path, FOLDER_DEPTH_MAX)].sort()
   // Clients of HBase have an hbase-site.xml too, so it counts only in a folder without any zoo.cfg.
   const own = all.filter((file) => basename(file) !== HBASE_SITE)
@@ -153,7 +154,8 @@ export function readStart(path: string, read = new UserFiles()): StartingServer 
   const servers = distinctServers(path, read)
   const [first, ...others] = servers
   if (first === undefined) throw new TypeError('a file has at least one server')
-  const isOtherVersion = (files: DeployedServer): boolean => isFolder(path) && hasSameData(first.files, files)
+  const isOtherVersion = (files: DeployedServer): boolean =>
+    whatIsAt(path) === 'folder' && hasSameData(first.files, files)
   const isOutsideEnsemble = ({ files }: NamedServer): boolean =>
     !areFellowMembers(first.files, files) || isOtherVersion(files)
   const [different] = others.filter(isOutsideEnsemble).flatMap(({ files }) => differentSettings(first.files, files))
@@ -177,10 +179,6 @@ function hasSameData(one: DeployedServer, other: DeployedServer): boolean {
   const dataDirOf = ({ text }: DeployedServer): string | undefined =>
     findEntry(readProperties(text.reveal()), 'dataDir')?.value
   return dirname(one.file) === dirname(other.file) && dataDirOf(one) === dataDirOf(other)
-}
-
-function isFolder(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory()
 }
 
 function selectionIn(path: string): { readonly file: string; readonly name: string | null } {
@@ -224,7 +222,8 @@ function distinctServers(path: string, files = new UserFiles(), named: string | 
  * @param named the zoo.cfg for a unit or a shell file; null: the one that it names, or the one beside it
  */
 function namedServers(path: string, files: UserFiles, named: string | null): readonly NamedServer[] {
-  if (isFolder(path)) return runningConfigurationsAt(path).flatMap((each) => namedServers(each, files, named))
+  if (whatIsAt(path) === 'folder')
+    return runningConfigurationsAt(path).flatMap((each) => namedServers(each, files, named))
   const { file, name } = selectionIn(path)
   const bytes = files.given(file)
   const text = decodedText(bytes)
@@ -435,11 +434,7 @@ export function jvmFileBeside(file: string): TextFile | null {
 }
 
 function textFile(file: string): TextFile | null {
-  try {
-    return { file, text: readInputFile(file, CONFIGURATION_BYTES_MAX).toString('latin1') }
-  } catch {
-    return null
-  }
+  return ifReadable(() => ({ file, text: readInputFile(file, CONFIGURATION_BYTES_MAX).toString('latin1') }))
 }
 
 function* configurationsBelow(folder: string, depth: number): Iterable<string> {

@@ -1,6 +1,7 @@
 /** The folder of a stage as the input of another plan: its rollback. */
-import { readdirSync, statSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { basename, join, resolve, sep } from 'node:path'
+import { isFolder } from './optional-file.ts'
 
 const STAGE = /^stage-(\d+)$/
 /** A file of an earlier kind names those of the later ones. */
@@ -32,8 +33,4 @@ export function leadsToEarlierStage(from: string, to: string): boolean {
   const index = one.findIndex((name, at) => name !== other[at])
   const numberOf = (name = ''): number => Number(STAGE.exec(name)?.[1])
   return numberOf(other[index]) < numberOf(one[index])
-}
-
-function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
 }

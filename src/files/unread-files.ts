@@ -1,9 +1,10 @@
 /** Files beside two configurations that differ, and that no reader of zktune opens. A start script can still take settings from them. */
-import { readdirSync, statSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 
 import type { Deployment } from '../config/deployment/deployment.ts'
 import { mainFileOf } from './installed-names.ts'
+import { ifReadable, isFolder } from './optional-file.ts'
 import { UserFiles } from './user-files.ts'
 
 /** A folder with more entries is not the folder of one configuration. */
@@ -37,18 +38,10 @@ function folderOf({ servers: [server], texts }: Deployment): string | null {
   return main !== undefined && texts?.reveal().has(main) === true ? dirname(main) : null
 }
 
-function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
-}
-
 function namesIn(folder: string): readonly string[] {
-  try {
-    const names = readdirSync(folder)
-    return names.length > ENTRIES_MAX ? [] : names
-  } catch {
-    // The user may read the configuration without being allowed to list its folder.
-    return []
-  }
+  // The user may read the configuration without being allowed to list its folder.
+  const names = ifReadable(() => readdirSync(folder)) ?? []
+  return names.length > ENTRIES_MAX ? [] : names
 }
 
 /** Without comments, blank lines and the kind of line ends. Null if the file cannot be read. */

@@ -3,6 +3,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path'
 
 import type { TextFile } from '../config/deployment/deployment.ts'
 import { decodedText } from '../config/formats/configuration-format.ts'
+import { ifReadable } from './optional-file.ts'
 import { readGivenBytes, STDIN } from './profile-files.ts'
 
 const SIZE_MAX_BYTES = 1024 * 1024
@@ -47,10 +48,8 @@ export function besidePath(file: string, path: string): string {
 }
 
 function bytesAt(file: string): string | null {
-  try {
-    const facts = statSync(file)
-    return facts.isFile() && facts.size <= SIZE_MAX_BYTES ? readFileSync(file, 'latin1') : null
-  } catch {
-    return null
-  }
+  const facts = ifReadable(() => statSync(file))
+  return facts?.isFile() === true && facts.size <= SIZE_MAX_BYTES
+    ? ifReadable(() => readFileSync(file, 'latin1'))
+    : null
 }

@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { gather } from '../../base/kernel/problems.ts'
+import { ifReadable } from '../../files/optional-file.ts'
 import { readGivenFile } from '../../files/profile-files.ts'
 import type { Facts } from '../../config/production/production.ts'
 import { factChanges } from '../../config/production/record-diff.ts'
@@ -14,7 +15,9 @@ import type { Shell } from '../shell/shell.ts'
 
 /** @returns null for another operand. A pipe can be read only once, so it is never a record. */
 export function recordAt(path: string): Facts | null {
-  const text = isFile(path) ? gather([], () => readGivenFile(path, 'configuration')) : null
+  // The reader of configurations says why a file cannot be read.
+  const text =
+    ifReadable(() => statSync(path).isFile()) === true ? gather([], () => readGivenFile(path, 'configuration')) : null
   return text !== null && isRecordText(text) ? readRecord(path, text) : null
 }
 
@@ -42,12 +45,4 @@ export function diffRecords(
   } else if (flags.quiet === true) shell.print(`${recordDiffText(changes)}\n`)
   else if (flags.json === true) shell.print(documentOf('diff', { files, changes }))
   else shell.print(terminalText(recordDiffDocument(files, changes), shell.terminal))
-}
-
-function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile()
-  } catch {
-    return false // the reader of configurations names the cause
-  }
 }
