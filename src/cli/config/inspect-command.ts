@@ -8,9 +8,10 @@ import { inspectScreen } from '../../report/config/inspect-screen.ts'
 import { latencyDocument, slowAnswer } from '../../report/config/latency/latency-document.ts'
 import { productionDocument } from '../../report/config/production-document.ts'
 import { releaseNoticeDocument } from '../../report/config/release-document.ts'
+import { accessDocument } from '../../report/servers/access-document.ts'
 import { servingDocument, stopDocument } from '../../report/servers/stop-document.ts'
 import { incidentBlocks } from '../../report/doctor/incident-blocks.ts'
-import { commandAfter, paragraph } from '../../report/document/document.ts'
+import { commandAfter, type Document, paragraph } from '../../report/document/document.ts'
 import { screenText } from '../../report/document/screen.ts'
 import { terminalText } from '../../report/document/terminal.ts'
 import { EXIT, type ExitCode } from '../shell/failure.ts'
@@ -20,8 +21,23 @@ import type { Shell } from '../shell/shell.ts'
 import type { Inspected } from '../../library/config/inspected.ts'
 
 export async function inspectCommand(flags: InspectFlags, shell: Shell, isVerbose = false): Promise<ExitCode> {
-  if (flags.canStop !== undefined) return await answerCanStop(flags.canStop, flags, shell)
-  if (flags.serving !== undefined) return await answerServing(flags.serving, flags, shell)
+  const answer = (result: object, document: Document, isYes: boolean): ExitCode => {
+    shell.print(flags.json === true ? documentOf('inspect', result) : terminalText(document, shell.terminal))
+    return isYes ? EXIT.done : EXIT.failed
+  }
+  if (flags.access !== undefined) {
+    const { inspectAccess } = await import('../../library/inspect/inspect-access.ts')
+    const report = await inspectAccess(flags, shell)
+    return answer(report, accessDocument(report), report.verdict === 'good')
+  }
+  if (flags.canStop !== undefined) {
+    const verdict = await inspectStop(flags.canStop, flags, shell)
+    return answer(verdict, stopDocument(verdict), verdict.canStop)
+  }
+  if (flags.serving !== undefined) {
+    const verdict = await inspectServing(flags.serving, flags, shell)
+    return answer(verdict, servingDocument(verdict), verdict.areServing)
+  }
   if (flags.wait !== undefined) {
     const mend = 'Add --serving all, or --can-stop with an id.'
     throw new ZktuneError('UsageConflict', { where: '--wait', what: 'this flag needs a check to wait for', mend })
@@ -53,22 +69,6 @@ export async function inspectCommand(flags: InspectFlags, shell: Shell, isVerbos
   if (flags.json === true) shell.progress.note(summary.trimEnd())
   else shell.print(`\n${summary}`)
   return EXIT.done
-}
-
-async function answerCanStop(id: string, flags: InspectFlags, shell: Shell): Promise<ExitCode> {
-  const verdict = await inspectStop(id, flags, shell)
-  shell.print(
-    flags.json === true ? documentOf('inspect', verdict) : terminalText(stopDocument(verdict), shell.terminal),
-  )
-  return verdict.canStop ? EXIT.done : EXIT.failed
-}
-
-async function answerServing(ids: string, flags: InspectFlags, shell: Shell): Promise<ExitCode> {
-  const verdict = await inspectServing(ids, flags, shell)
-  shell.print(
-    flags.json === true ? documentOf('inspect', verdict) : terminalText(servingDocument(verdict), shell.terminal),
-  )
-  return verdict.areServing ? EXIT.done : EXIT.failed
 }
 
 function jsonOf(inspected: Inspected | null): object {

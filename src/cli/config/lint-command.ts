@@ -10,6 +10,7 @@ import { RISK_TEXTS } from '../../advice/lint/security/risk-texts.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { LintFlags } from '../../library/call/options.ts'
+import { isOnGitHub } from '../shell/github.ts'
 import { recordsText } from '../shell/output-form.ts'
 import { lint } from '../../library/lint/lint.ts'
 import type { Shell } from '../shell/shell.ts'
@@ -42,7 +43,7 @@ function textOf(findings: readonly LintFinding[], looked: LintedFiles, flags: Li
   if (flags.sarif === true) return lintSarif(findings, rules, shell.version)
   if (flags.json === true) return lintJson(findings, looked)
   if (flags.plain === true) return recordsText(findings.map(recordOf))
-  const annotations = shell.environment['GITHUB_ACTIONS'] === 'true' ? githubAnnotations(findings) : ''
+  const annotations = isOnGitHub(shell.environment) ? githubAnnotations(findings) : ''
   if (flags.quiet === true) return `${annotations}${lintSummary(findings, looked)}\n`
   return annotations + terminalText(lintDocument(findings, looked), shell.terminal)
 }

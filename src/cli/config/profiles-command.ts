@@ -6,7 +6,7 @@ import { shownValue } from '../../config/zoocfg/secrets.ts'
 import type { ExitCode } from '../shell/failure.ts'
 import { EXIT } from '../shell/failure.ts'
 import type { ProfilesFlags } from '../../library/call/options.ts'
-import { recordsText } from '../shell/output-form.ts'
+import { documentOf, recordsText } from '../shell/output-form.ts'
 import { readGivenFile, readProfileFile, readShippedProfiles } from '../../files/profile-files.ts'
 import type { Shell } from '../shell/shell.ts'
 import { terminalText } from '../../report/document/terminal.ts'
@@ -22,17 +22,15 @@ export function profiles(name: string | null, flags: ProfilesFlags, shell: Shell
   if (name === null) {
     if (flags.plain === true) {
       shell.print(recordsText(library.all.map(({ name: each, concern, description }) => [each, concern, description])))
-    } else if (flags.json === true) shell.print(documentOf({ profiles: library.all.map(shown) }))
+    } else if (flags.json === true) shell.print(documentOf('profiles', { profiles: library.all.map(shown) }))
     else shell.print(terminalText(profileList(library.all, defaults), shell.terminal))
     return EXIT.done
   }
   const profile = looksLikePath(name) ? readProfile(readProfileFile(name)) : library.get(name, 'zktune profiles')
-  shell.print(flags.json === true ? documentOf({ profile: shown(profile) }) : readGivenFile(profile.file, 'profile'))
+  shell.print(
+    flags.json === true ? documentOf('profiles', { profile: shown(profile) }) : readGivenFile(profile.file, 'profile'),
+  )
   return EXIT.done
-}
-
-function documentOf(content: object): string {
-  return `${JSON.stringify({ schemaVersion: 1, command: 'profiles', ...content }, null, 2)}\n`
 }
 
 /** A profile in JSON, with the keys of its file. */

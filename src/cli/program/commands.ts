@@ -243,11 +243,8 @@ function addServerCommands({ add, isVerbose, shell, onDone }: Context): void {
   add('inspect', INSPECT_FLAGS)
     .description('Show roles, settings and load of a running ensemble.')
     .action(async (flags: InspectFlags) => {
-      const command =
-        flags.access === undefined
-          ? (await import('../config/inspect-command.ts')).inspectCommand
-          : (await import('../config/access-command.ts')).accessCommand
-      onDone(await command(flags, shell, isVerbose()))
+      const command = await import('../config/inspect-command.ts')
+      onDone(await command.inspectCommand(flags, shell, isVerbose()))
     })
 
   add('hosts', KUBERNETES_FLAGS)

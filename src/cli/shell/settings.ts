@@ -12,6 +12,7 @@ import { CONFIGURATION_BYTES_MAX, FileTooLarge, readInputFile } from '../../base
 import { didYouMean } from '../../base/kernel/did-you-mean.ts'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { truthOf } from '../../base/kernel/quantity.ts'
+import { isRecord } from '../../base/kernel/shape.ts'
 import { isFlagFor } from '../../plan/profiles/engine-flags.ts'
 import { ENGINES } from '../../plan/model/engine.ts'
 import type { EngineKind } from '../../plan/model/engine.ts'
@@ -135,8 +136,8 @@ function configurationFolder({ HOME: home = '', XDG_CONFIG_HOME: folder = '' }: 
 /** Keys before the first section apply to all commands. Keys of a section named like a command override them. */
 function fromFile(program: Command, command: Command, { path, text }: SettingsFile, problems: Problem[]): Given[] {
   const entries = Object.entries(parse(withLists(text, command)))
-  const sections = entries.flatMap(([name, value]) => (isSection(value) ? [[name, value] as const] : []))
-  const top = Object.fromEntries(entries.filter(([, value]) => !isSection(value)))
+  const sections = entries.flatMap(([name, value]) => (isRecord(value) ? [[name, value] as const] : []))
+  const top = Object.fromEntries(entries.filter(([, value]) => !isRecord(value)))
   const commands = program.commands
   const given: Given[] = []
   for (const [section, values] of [...sections, ['', top] as const]) {
@@ -208,10 +209,6 @@ function badValue({ long, required, optional }: Option, values: readonly string[
     : `${long} is set ${values.length} times`
   const mend = isSwitch ? 'Write yes or no.' : 'Set it once.'
   return { code: 'BadConfigValue', where, what, mend }
-}
-
-function isSection(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
 /** `zktune.ini:3`. The ini package reports no line numbers, so they are searched here. @param key null: the section header */
