@@ -64,10 +64,6 @@ export function hasConsent(accepted: readonly string[], name: string, position: 
   return accepted.includes(name) || (position === 'recommended' && accepted.includes(ALL_RECOMMENDED))
 }
 
-export function withAccepted(offers: readonly Offer[], names: readonly string[]): readonly Offer[] {
-  return offers.map((offer) => (names.includes(offer.name) ? { ...offer, isAccepted: true } : offer))
-}
-
 /** @param offers all offers of the result; @throws ZktuneError UsageConflict for a name that none of them has */
 export function checkAccepted(offers: readonly Offer[], names: readonly string[]): void {
   const unknown = names.find((name) => name !== ALL_RECOMMENDED && !offers.some((offer) => offer.name === name))

@@ -203,10 +203,6 @@ export class YamlNode {
     return this.#placeAt(this.#source.text.slice(0, this.#end).trimEnd().length - 1).line
   }
 
-  isInFileOf(other: YamlNode): boolean {
-    return this.#source === other.#source
-  }
-
   get isFlow(): boolean {
     const node = this.#resolved
     return isCollection(node) && node.flow === true

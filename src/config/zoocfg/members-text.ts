@@ -1,5 +1,6 @@
 import type { Members } from './members.ts'
 import type { HostPort, ServerLine } from './server-line.ts'
+import { bracketed } from './server-line.ts'
 
 /** For a client part without a host. */
 const ANY_HOST = '0.0.0.0'
@@ -29,8 +30,4 @@ function lineText({ endpoints, role, client, secureClient }: ServerLine): string
 
 function clientText({ host, port }: HostPort): string {
   return `${bracketed(host ?? ANY_HOST)}:${port}`
-}
-
-function bracketed(host: string): string {
-  return host.includes(':') ? `[${host}]` : host
 }

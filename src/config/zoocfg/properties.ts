@@ -23,9 +23,6 @@ export interface PropertyEntry {
   /** Position of the key, from 1; the column in characters. */
   readonly line: number
   readonly column: number
-  /** Position of the value, even if it is empty. */
-  readonly valueLine: number
-  readonly valueColumn: number
   /** Offsets of the raw value, including continued lines; the end is exclusive. */
   readonly valueStart: number
   readonly valueEnd: number
@@ -190,14 +187,11 @@ function readEntry(line: LogicalLine, positions: LinePositions, malformed: Malfo
   const valueStart = valueFrom < characters.length ? (offsets[valueFrom] ?? end) : end
   const unescape = (from: number, to: number): string =>
     unescapeJava(characters, from, to, (index) => malformed.push(positions.at(offsets[index] ?? start)))
-  const valueAt = positions.at(valueStart)
   return {
     key: unescape(0, keyEnd),
     value: unescape(valueFrom, characters.length),
     start,
     ...positions.at(start),
-    valueLine: valueAt.line,
-    valueColumn: valueAt.column,
     valueStart,
     valueEnd: end,
     hasSeparator: valueFrom > keyEnd,

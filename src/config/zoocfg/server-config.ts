@@ -2,7 +2,7 @@
  * Reads the configuration of one server from zoo.cfg, the dynamic file and myid, like QuorumPeerConfig. It reports all errors
  * in one pass.
  */
-import { isWildcard } from './host-name.ts'
+import { boundAddress, isWildcard } from './host-name.ts'
 import { assert } from '../../base/kernel/assert.ts'
 import { throwProblems } from '../../base/kernel/problems.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
@@ -98,10 +98,10 @@ export function readServerConfig(source: ServerConfigSource): ParsedServerConfig
       findings,
     )
   }
-  const client = readClientAddress(from, members, id)
-  const secureClient = readSecureClientAddress(from, members, id)
-  remarkServerFactory(from, secureClient.port, findings)
   const self = members.servers.find((server) => server.id === id)
+  const client = readClientAddress(from, 'clientPort', self)
+  const secureClient = readClientAddress(from, 'secureClientPort', self)
+  remarkServerFactory(from, secureClient.port)
   const isObserver = self?.role === 'observer'
   if (self !== undefined) remarkPeerType(from, self, findings)
   const voters = isDistributed ? voterCount(members) : 1
@@ -233,66 +233,36 @@ function readFolder(from: SettingReader, key: 'dataDir' | 'dataLogDir'): string 
   return setting.value
 }
 
-/** The client part of this server's line overrides clientPort; different ports are an error. */
+/** The client part of this server's line overrides the setting; different ports are an error. */
 function readClientAddress(
   from: SettingReader,
-  members: Members,
-  id: number | null,
+  key: 'clientPort' | 'secureClientPort',
+  self: ServerLine | undefined,
 ): { readonly host: string | null; readonly port: number | null } {
-  const address = from.get('clientPortAddress')
-  const written = from.get('clientPort')
-  const port = written === null ? null : from.refusedInt('clientPort', { fallback: 0, min: 0, max: 65_535 }, '')
-  if (address !== null && port === null) {
-    from.problem(address, 'clientPortAddress is set, but clientPort is not', 'Add clientPort=2181.')
-  }
-  const own = members.servers.find((server) => server.id === id)?.client ?? null
-  if (own !== null && written !== null && port !== 0 && port !== own.port) {
-    const mend = 'Delete clientPort.'
-    from.problem(written, `clientPort is ${port}, but server.${id} has the client port ${own.port}`, mend)
-  }
-  const host = own === null ? hostOf(address?.value) : own.host
-  return { host: host === null || isWildcard(host) ? null : host, port: own?.port ?? port }
-}
-
-/** Java resolves an empty name to the loopback address. */
-function hostOf(address: string | undefined): string | null {
-  return address === '' ? '127.0.0.1' : (address ?? null)
-}
-
-/** The same for secureClientPort and the part after the second semicolon. */
-function readSecureClientAddress(
-  from: SettingReader,
-  members: Members,
-  id: number | null,
-): { readonly host: string | null; readonly port: number | null } {
-  const address = from.get('secureClientPortAddress')
-  const written = from.get('secureClientPort')
-  const port = written === null ? null : from.refusedInt('secureClientPort', { fallback: 0, min: 0, max: 65_535 }, '')
-  const own = members.servers.find((server) => server.id === id)?.secureClient ?? null
-  if (address !== null && port === null && own === null) {
-    const what = 'secureClientPortAddress is set, but secureClientPort is not'
-    from.problem(address, what, 'Delete the line, or set up TLS with secureClientPort.')
+  const isSecure = key === 'secureClientPort'
+  const address = from.get(`${key}Address`)
+  const written = from.get(key)
+  const port = written === null ? null : from.refusedInt(key, { fallback: 0, min: 0, max: 65_535 }, '')
+  const own = (isSecure ? self?.secureClient : self?.client) ?? null
+  if (address !== null && port === null && (!isSecure || own === null)) {
+    const mend = isSecure ? 'Delete the line, or set up TLS with secureClientPort.' : 'Add clientPort=2181.'
+    from.problem(address, `${key}Address is set, but ${key} is not`, mend)
   }
   if (own !== null && written !== null && port !== 0 && port !== own.port) {
-    const mend = 'Delete secureClientPort.'
-    from.problem(written, `secureClientPort is ${port}, but server.${id} has the TLS client port ${own.port}`, mend)
+    const what = `${key} is ${port}, but server.${self?.id} has the ${isSecure ? 'TLS ' : ''}client port ${own.port}`
+    from.problem(written, what, `Delete ${key}.`)
   }
-  const host = own === null ? hostOf(address?.value) : own.host
+  const host = own === null ? boundAddress(address?.value ?? null) : own.host
   return { host: host === null || isWildcard(host) ? null : host, port: own?.port ?? port }
 }
 
 /** Warns about a file that works only with the built-in engine. */
-function remarkServerFactory(from: SettingReader, securePort: number | null, findings: Findings): void {
+function remarkServerFactory(from: SettingReader, securePort: number | null): void {
   const setting = from.get('secureClientPort')
   const factory = from.get('serverCnxnFactory')?.value ?? ''
   if (securePort === null || setting === null || factory.endsWith('NettyServerCnxnFactory')) return
-  findings.remarks.push({
-    kind: 'differs-from-apache',
-    key: setting.key,
-    where: setting.where,
-    what: 'secureClientPort works with the built-in engine, but Apache requires Netty for TLS',
-    mend: 'For Apache, add serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory.',
-  })
+  const mend = 'For Apache, add serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory.'
+  from.differs(setting, 'secureClientPort works with the built-in engine, but Apache requires Netty for TLS', mend)
 }
 
 function unusedAddresses(members: Members, settings: EngineSettings): readonly NotHonoured[] {

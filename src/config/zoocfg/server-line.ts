@@ -92,7 +92,7 @@ export function hostPortText({ host, port }: HostPort): string {
   return host === null ? String(port) : `${bracketed(host)}:${port}`
 }
 
-function bracketed(host: string): string {
+export function bracketed(host: string): string {
   return host.includes(':') ? `[${host}]` : host
 }
 

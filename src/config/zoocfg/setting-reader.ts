@@ -71,15 +71,12 @@ export class SettingReader {
     const setting = this.get(key)
     if (setting === null) return fallback
     const value = javaSwitch(setting.value)
-    if (value === null) {
-      this.#findings.remarks.push({
-        kind: 'bad-value',
-        key,
-        where: setting.where,
-        what: `${key} must be true or false, got "${setting.value}"; false is used`,
-        mend: `Write ${key}=true or ${key}=false.`,
-      })
-    }
+    if (value === null)
+      this.invalid(
+        setting,
+        `must be true or false, got "${setting.value}"; false is used`,
+        `Write ${key}=true or ${key}=false.`,
+      )
     return value ?? false
   }
 
@@ -101,13 +98,8 @@ export class SettingReader {
     if (setting === null) return fallback
     const value = parse(setting.value)
     if (value === null) {
-      this.#findings.remarks.push({
-        kind: 'bad-value',
-        key,
-        where: setting.where,
-        what: `${key} must be a whole number, got "${setting.value}"${hintOf(setting.value)}; the default of ${fallback} is used`,
-        mend: lineMeant(setting) ?? 'Write only the number, or delete the line.',
-      })
+      const what = `must be a whole number, got "${setting.value}"${hintOf(setting.value)}; the default of ${fallback} is used`
+      this.invalid(setting, what, lineMeant(setting) ?? 'Write only the number, or delete the line.')
       return fallback
     }
     if (value < (rule.min ?? value)) {
@@ -142,13 +134,8 @@ export class SettingReader {
     const setting = this.get(key)
     if (setting === null || setting.value === words.on) return true
     if (setting.value === words.off) return false
-    this.#findings.remarks.push({
-      kind: 'bad-value',
-      key,
-      where: setting.where,
-      what: `${key} must be ${words.on} or ${words.off}, got "${setting.value}"; ${words.on} is used`,
-      mend: `Write ${key}=${words.on} or ${key}=${words.off}.`,
-    })
+    const what = `must be ${words.on} or ${words.off}, got "${setting.value}"; ${words.on} is used`
+    this.invalid(setting, what, `Write ${key}=${words.on} or ${key}=${words.off}.`)
     return true
   }
 
@@ -195,12 +182,8 @@ export class SettingReader {
   }
 
   #refuse(setting: Setting, must: string, rule: { readonly fallback?: number | string }): void {
-    this.#findings.problems.push({
-      code: 'BadConfigValue',
-      where: setting.where,
-      what: `${setting.key} ${must}, got "${setting.value}"${hintOf(setting.value)}`,
-      mend: lineMeant(setting) ?? correction(setting, rule.fallback),
-    })
+    const what = `${setting.key} ${must}, got "${setting.value}"${hintOf(setting.value)}`
+    this.problem(setting, what, lineMeant(setting) ?? correction(setting, rule.fallback))
   }
 }
 

@@ -5,7 +5,6 @@ import {
   acceptedNames,
   checkAccepted,
   mustBeOffer,
-  withAccepted,
   type Offer,
 } from '../../../src/config/deployment/offer.ts'
 import { markdownText } from '../../../src/report/document/markdown.ts'
@@ -31,7 +30,8 @@ test.each([
 })
 
 test('only an accepted offer has changes and losses, and only an open one is shown', () => {
-  const offers = withAccepted(OFFERS, acceptedNames([' Smaller-Heap, ']))
+  const names = acceptedNames([' Smaller-Heap, '])
+  const offers = OFFERS.map((offer) => (names.includes(offer.name) ? { ...offer, isAccepted: true } : offer))
   expect(acceptedChanges(offers)).toEqual([{ key: 'jvm.heapMiB', from: '8', to: '2' }])
   expect(acceptedLosses(offers)).toEqual(['jvm.heapMiB'])
   const proposals = offers.map(

@@ -74,11 +74,11 @@ test('reports the position of an invalid \\u escape', () => {
   expect(readProperties('a=\\u0041').malformed).toEqual([])
 })
 
-test('an entry has the line and column of its key and of its value', () => {
+test('an entry has the line and column of its key', () => {
   const { entries } = readProperties('# top\r\n\r\n  tickTime = 2000\r\ninitLimit=\\\r\n   10\r\n')
   expect(entries).toMatchObject([
-    { key: 'tickTime', line: 3, column: 3, valueLine: 3, valueColumn: 14 },
-    { key: 'initLimit', line: 4, column: 1, valueLine: 5, valueColumn: 4 },
+    { key: 'tickTime', line: 3, column: 3 },
+    { key: 'initLimit', line: 4, column: 1 },
   ])
 })
 

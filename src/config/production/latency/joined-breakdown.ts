@@ -1,5 +1,6 @@
 /** One breakdown for many periods. Each period counts by its requests. */
 import { highest, sumOf } from '../../../base/kernel/amounts.ts'
+import { groupedBy } from '../../../base/kernel/groups.ts'
 import { joinedTime, waitedMs, type LogTime, type ServerBreakdown } from './breakdown.ts'
 import type { TimedBreakdown } from './observed-latency.ts'
 
@@ -17,17 +18,12 @@ export function joinedBreakdown(all: readonly TimedBreakdown[]): TimedBreakdown 
       .flatMap(({ period }) => period.end ?? [])
       .sort()
       .at(-1) ?? null
-  const byServer = new Map<string, [ServerPeriod, ...ServerPeriod[]]>()
-  for (const whole of new Set([main, ...all])) {
-    for (const server of whole.servers) {
-      // One file can have several servers without an id.
-      const namesakes = whole.servers.filter(({ file }) => file === server.file)
-      const key = String(server.id ?? `${server.file} ${namesakes.indexOf(server)}`)
-      const periods = byServer.get(key)
-      if (periods === undefined) byServer.set(key, [{ server, whole }])
-      else periods.push({ server, whole })
-    }
-  }
+  const periods = [...new Set([main, ...all])].flatMap((whole) => whole.servers.map((server) => ({ server, whole })))
+  const byServer = groupedBy(periods, ({ server, whole }) => {
+    // One file can have several servers without an id.
+    const namesakes = whole.servers.filter(({ file }) => file === server.file)
+    return String(server.id ?? `${server.file} ${namesakes.indexOf(server)}`)
+  })
   return {
     ...main,
     write: joinedTime(all.map(({ write }) => write)),
