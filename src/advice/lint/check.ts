@@ -51,3 +51,23 @@ export function onWord(key: string, words: readonly string[], what = ''): Check 
     return `${key} is ${value}${what === '' ? '' : `, ${what}`}`
   })
 }
+
+/** Checks the text of a key that is set. */
+export function onText(key: string, look: (value: string) => string | null): Check {
+  return onKey(key, (server) => {
+    const value = server.written(key)
+    return value === null ? null : look(value)
+  })
+}
+
+/** Checks a switch that works only together with another one. */
+export function onSwitchWithout(key: string, needed: string): Check {
+  return onKey(key, (server) =>
+    server.isTrue(key) && !server.isTrue(needed) ? `${key} is true, but ${needed} is not` : null,
+  )
+}
+
+/** The place of a finding that is not about a line of zoo.cfg. */
+export function inFile(file: string, at: NonNullable<Site['at']>): Omit<Site, 'what'> & { readonly file: string } {
+  return { entry: null, key: null, file, at }
+}

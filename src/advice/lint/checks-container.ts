@@ -14,7 +14,7 @@ import {
   type Container,
   type Volume,
 } from '../../config/deployment/volumes.ts'
-import type { Checks, EnsembleChecks } from './check.ts'
+import { inFile, type Checks, type EnsembleChecks } from './check.ts'
 import { listenersOf } from './listeners.ts'
 
 /** 2181 and 2281, and the numbers that people derive from them, such as 2182, 22181 and 21811. */
@@ -87,14 +87,14 @@ export const CONTAINER_CHECKS: Checks = {
       const isUnknown = missing.some(({ name }) => name === null || names.includes(name))
       if (isUnknown || !applies((name) => given(name)?.value ?? '')) continue
       const [at = made.place] = names.flatMap((name) => given(name)?.place ?? [])
-      yield { entry: null, key: null, file, at, what, mend }
+      yield { ...inFile(file, at), what, mend }
     }
   },
   'replicas-without-ensemble': function* (server) {
     const { container, made } = server.files
     const count = container?.replicaCount ?? 1
     if (container === undefined || count < 2) return
-    const site = { entry: null, key: null, file: container.file, at: container.place }
+    const site = inFile(container.file, container.place)
     const variable = made?.image?.id.variable
     if (!server.isDistributed) yield { ...site, what: `the ${count} replicas have no common server list` }
     else if (server.id !== null && variable !== undefined) {
@@ -129,10 +129,7 @@ export const CONTAINER_CHECKS: Checks = {
     const { containerPort, hostPort, place } = stray
     const isCompose = container.platform === 'compose'
     yield {
-      entry: null,
-      key: null,
-      file: container.file,
-      at: place,
+      ...inFile(container.file, place),
       what: `the container ${isCompose ? 'publishes' : 'declares'} port ${containerPort}, but the server listens on ${client.port}`,
       mend: isCompose
         ? `Publish "${hostPort === null ? '' : `${hostPort}:`}${client.port}" instead.`
@@ -163,10 +160,7 @@ export const CONTAINER_ENSEMBLE_CHECKS: EnsembleChecks = {
       const isBehindHost = isWildcard(host) || server.isTrue('quorumListenOnAllIPs')
       if (!isRemote || !isBehindHost || missing.length === 0) continue
       const site = {
-        entry: null,
-        key: null,
-        file: container.file,
-        at: first.place,
+        ...inFile(container.file, first.place),
         what: `the other servers are on other hosts, but the container does not publish ${missing.join(' and ')}`,
         mend: `Publish ${missing.map((port) => `"${port}:${port}"`).join(' and ')}.`,
         edits: Object.fromEntries(
@@ -215,10 +209,7 @@ function atFolder(container: Container, what: string, folders: readonly string[]
   const at = missed?.at ?? volumeOf(container, folder)?.place ?? container.place
   const volume = container.platform === 'compose' ? 'a named volume or a folder of the host' : 'a PersistentVolumeClaim'
   return {
-    entry: null,
-    key: null,
-    file: container.file,
-    at,
+    ...inFile(container.file, at),
     what: missed === null ? what : `${what}: ${missed.why}`,
     mend: `Mount ${volume} at ${folders.join(', and one at ')}.`,
     edits: Object.fromEntries(folders.map((each) => [partKey('volume', each), PERSISTENT])),

@@ -7,7 +7,7 @@ import { cpuLimitOf } from '../../config/deployment/cpu-limit.ts'
 import type { Facts } from '../../config/production/production.ts'
 import { fixedReleasesOf } from '../releases/known-bugs.ts'
 import { treeIn } from '../sizing/demand.ts'
-import { onKey, onWord, type Checks } from './check.ts'
+import { type Checks, inFile, onKey, onWord } from './check.ts'
 import type { LintFinding } from './lint-rule.ts'
 import { COST_RULES } from './texts/costs.ts'
 
@@ -39,7 +39,7 @@ export const COST_CHECKS: Checks = {
     const option = jvm.effective.find(({ shown }) => /^-XX:\+Use(Serial|Parallel(Old)?)GC$/.test(shown))
     if (option === undefined) return
     const what = `${option.shown} pauses the server for each full collection of ${sizeText(jvm.heap.bytes)}`
-    yield { entry: null, key: null, file: option.file, at: { line: option.line, column: 1 }, what }
+    yield { ...inFile(option.file, { line: option.line, column: 1 }), what }
   },
   'netty-leaks-watches': onKey('serverCnxnFactory', (server) => {
     const { release = server.release } = server.files
@@ -56,14 +56,7 @@ export const COST_CHECKS: Checks = {
       if (container === undefined || startsJvm !== true || kind === 'startupProbe') continue
       // Docker only marks the container, and waits 30 s for a check by default.
       const severity = kind === 'healthcheck' ? 'info' : 'warning'
-      yield {
-        entry: null,
-        key: null,
-        file: container.file,
-        at: place,
-        severity,
-        what: `the ${kind} starts a JVM each time${within}`,
-      }
+      yield { ...inFile(container.file, place), severity, what: `the ${kind} starts a JVM each time${within}` }
     }
   },
 }

@@ -1,7 +1,7 @@
 /** Rules about settings and limits that can delay every request. */
 import { coresText } from '../../base/text/numbers.ts'
 import { cpuLimitOf } from '../../config/deployment/cpu-limit.ts'
-import { onNumber, type Checks } from './check.ts'
+import { type Checks, inFile, onNumber } from './check.ts'
 
 const LOGGER = 'zookeeper.root.logger'
 const isFew = (count: number): boolean => count > 0 && count < 10
@@ -21,12 +21,12 @@ export const DELAY_CHECKS: Checks = {
     if (source === undefined || level === undefined) return
     const what = `${LOGGER} asks for ${level}, which logs each request`
     const mend = 'Use INFO, unless you are looking for a fault.'
-    yield { entry: null, key: null, file: source.file, at: { line: source.line, column: 1 }, what, mend }
+    yield { ...inFile(source.file, { line: source.line, column: 1 }), what, mend }
   },
   'cpu-limit-delays-requests': function* ({ files }) {
     const limit = cpuLimitOf(files)
     if (limit === null || limit.cores >= 1) return
     const at = files.container?.place ?? { line: 1, column: 1 }
-    yield { entry: null, key: null, file: limit.file, at, what: `the CPU limit is ${coresText(limit.cores)}` }
+    yield { ...inFile(limit.file, at), what: `the CPU limit is ${coresText(limit.cores)}` }
   },
 }

@@ -6,7 +6,7 @@ import { POD_FIELDS } from '../../config/deployment/field-edits.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import type { Site } from '../../config/deployment/site.ts'
 import type { HealthCheck } from '../../config/formats/health-check.ts'
-import type { Checks } from './check.ts'
+import { inFile, type Checks } from './check.ts'
 import { LIKE_CLIENT_PORT } from './checks-container.ts'
 import { listenersOf } from './listeners.ts'
 
@@ -30,21 +30,13 @@ export const HEALTH_CHECKS: Checks = {
       const problem = wordProblem(check, server) ?? portProblem(check, server) ?? leaderProblem(check, server)
       if (problem === null) continue
       const severity = check.kind === 'healthcheck' ? 'warning' : 'error'
-      yield {
-        entry: null,
-        key: null,
-        file: container.file,
-        at: check.place,
-        severity,
-        effect: EFFECTS[check.kind],
-        ...problem,
-      }
+      yield { ...inFile(container.file, check.place), severity, effect: EFFECTS[check.kind], ...problem }
     }
   },
   'pods-wait-for-quorum': function* ({ files: { container } }) {
     const set = container?.statefulSet
     if (container === undefined || set?.readinessNeedsQuorum !== true || (container.replicaCount ?? 0) < 2) return
-    const site = { entry: null, key: null, file: container.file, at: container.place }
+    const site = inFile(container.file, container.place)
     const what = 'a pod becomes ready only with a quorum'
     const editsOf = (field: keyof typeof POD_FIELDS) => ({ [partKey('field', field)]: String(POD_FIELDS[field]) })
     if (set.isOrdered)

@@ -10,8 +10,8 @@ import type { Site } from '../../config/deployment/site.ts'
 import type { FormatFault } from '../../config/formats/shell-file.ts'
 import { DRUID } from '../../config/formats/start-script.ts'
 import { isSecret, shownValue } from '../../config/zoocfg/secrets.ts'
-import type { Checks } from './check.ts'
 import { javaReleaseOf } from '../../config/deployment/java-release.ts'
+import { inFile, type Checks } from './check.ts'
 
 const PREFIX = 'zookeeper.'
 /** Options of the start scripts and of their logging configuration. */
@@ -51,14 +51,14 @@ export const JVM_CHECKS: Checks = {
       const { what, effect } = jvm?.script === DRUID ? druidFault(cause) : FAULT_TEXTS[cause]
       const option = cause === 'line-ends' ? refused.find((each) => each.file === file) : undefined
       const edits = { [encodingKey(file)]: PLAIN_TEXT }
-      const site = { entry: null, key: null, file, at: { line: option?.line ?? line, column: 1 }, what, edits }
+      const site = { ...inFile(file, { line: option?.line ?? line, column: 1 }), what, edits }
       yield option === undefined ? { ...site, severity: 'warning', effect } : site
     }
   },
   'jvm-option-refused': function* (server) {
     yield* refusedByOwnJava(server)
     for (const { option, file, line, meant, strayIn } of server.jvm?.refused ?? []) {
-      const place = { entry: null, key: null, file, at: { line, column: 1 } }
+      const place = inFile(file, { line, column: 1 })
       if (strayIn === undefined) {
         yield {
           ...place,
@@ -79,10 +79,7 @@ export const JVM_CHECKS: Checks = {
     const off = first.shown.replace('+', '-')
     const what = `${own.shown} selects a second garbage collector, beside ${first.shown}`
     yield {
-      entry: null,
-      key: null,
-      file: own.file,
-      at: { line: own.line, column: 1 },
+      ...inFile(own.file, { line: own.line, column: 1 }),
       what: first.isOfScript ? `${what} of ${server.jvm?.script.name}` : what,
       mend: first.isOfScript ? `Add ${off} to ${server.jvm?.script.optionVariable}.` : 'Delete one of the two options.',
     }
@@ -133,7 +130,7 @@ function optionsOfSomeJavas({ jvm }: ServerView) {
   if (jvm === null || jvm.effective.some(({ shown }) => shown === '-XX:+IgnoreUnrecognizedVMOptions')) return []
   return jvm.options.flatMap(({ shown, file, line }) => {
     const javas = javasAccepting(shown)
-    return javas === null ? [] : [{ shown, javas, place: { entry: null, key: null, file, at: { line, column: 1 } } }]
+    return javas === null ? [] : [{ shown, javas, place: inFile(file, { line, column: 1 }) }]
   })
 }
 

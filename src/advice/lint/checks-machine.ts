@@ -3,7 +3,7 @@ import { outsideOf } from '../../config/deployment/volumes.ts'
 import { isWildcard, isLoopback } from '../../config/zoocfg/host-name.ts'
 import type { Site } from '../../config/deployment/site.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
-import type { EnsembleChecks, EnsembleSite } from './check.ts'
+import { inFile, type EnsembleChecks, type EnsembleSite } from './check.ts'
 import { hostList } from './ensembles.ts'
 import { listenersOf } from './listeners.ts'
 import type { Listener } from './listeners.ts'
@@ -43,7 +43,7 @@ export const MACHINE_CHECKS: EnsembleChecks = {
       )
         continue
       const what = `port ${hostPort} of the host is also published by ${theirs.name ?? 'another service'}`
-      yield { entry: null, key: null, file: own.file, at: place, what }
+      yield { ...inFile(own.file, place), what }
     }
   }),
 }
@@ -124,7 +124,7 @@ function* sharedVolumes(server: ServerView, other: ServerView): Iterable<Site> {
     if (own === null || own.path !== theirs?.path) continue
     const what = `${key} is in ${own.source}, the same as in ${other.name}`
     const file = server.files.container?.file ?? server.files.file
-    yield { entry: null, key: null, file, at: own.place, what, mend: 'Give each server its own volume.' }
+    yield { ...inFile(file, own.place), what, mend: 'Give each server its own volume.' }
   }
 }
 

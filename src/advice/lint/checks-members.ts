@@ -13,7 +13,7 @@ import type { Release } from '../../config/catalogue/release.ts'
 import { withoutComment } from '../../config/zoocfg/secrets.ts'
 import { readServerLine } from '../../config/zoocfg/server-line.ts'
 import type { LineProblem, ServerLine } from '../../config/zoocfg/server-line.ts'
-import { onKey, onWord } from './check.ts'
+import { onKey, onSwitchWithout, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
 import type { RuleId } from './rule-texts.ts'
 import { FIRST_TO_TRIM_ROLES, usedServerLine } from '../../config/deployment/server-view.ts'
@@ -123,13 +123,13 @@ export const MEMBER_CHECKS: Checks = {
     if (counted.length === 2) yield atFirstOf(server, 'group', 'there are only two groups')
   },
   'multiaddress-disabled': function* (server) {
-    if (server.isTrue('multiAddress.enabled') || isGivenToJvm(server, 'zookeeper.multiAddress.enabled')) return
+    if (server.isTrue('multiAddress.enabled') || server.property('zookeeper.multiAddress.enabled') === 'true') return
     yield* severalAddresses(server)
   },
   'multiaddress-only-in-zoocfg': function* (server) {
     if (!server.isTrue('multiAddress.enabled')) return
     const property = 'zookeeper.multiAddress.enabled'
-    if (isGivenToJvm(server, property)) return
+    if (server.property(property) === 'true') return
     for (const site of severalAddresses(server)) yield { ...site, edits: { [partKey('option', property)]: 'true' } }
   },
   'no-participants': wholeList((server) =>
@@ -362,11 +362,7 @@ export const MEMBER_CHECKS: Checks = {
       ? 'reconfigEnabled is true and skipACL is yes'
       : null,
   ),
-  'local-upgrade-without-local': onKey('localSessionsUpgradingEnabled', (server) =>
-    server.isTrue('localSessionsUpgradingEnabled') && !server.isTrue('localSessionsEnabled')
-      ? 'localSessionsUpgradingEnabled is true, but localSessionsEnabled is not'
-      : null,
-  ),
+  'local-upgrade-without-local': onSwitchWithout('localSessionsUpgradingEnabled', 'localSessionsEnabled'),
   'read-only-mode': onWord('readonlymode.enabled', ['true']),
 }
 
@@ -432,10 +428,6 @@ function* severalAddresses(server: ServerView): Iterable<Site> {
   for (const { id, endpoints } of server.members.servers) {
     if (endpoints.length > 1) yield server.atMember(`server.${id}`, `server ${id} has ${endpoints.length} addresses`)
   }
-}
-
-function isGivenToJvm(server: ServerView, property: string): boolean {
-  return server.property(property) === 'true'
 }
 
 export function hasTlsInServerLines({ release }: ServerView): boolean {

@@ -4,7 +4,7 @@ import { isWithin } from '../../config/catalogue/release.ts'
 import { checksNamesInFips } from '../releases/fips-names.ts'
 import { setsPort } from './listeners.ts'
 import { isSecret } from '../../config/zoocfg/secrets.ts'
-import { onKey, onWord } from './check.ts'
+import { onKey, onSwitchWithout, onWord } from './check.ts'
 import type { Check, Checks } from './check.ts'
 import { hasTlsInServerLines } from './checks-members.ts'
 import { closingFix, plainPort } from './security/client-ports.ts'
@@ -55,16 +55,8 @@ export const SECURITY_CHECKS: Checks = {
     const strange = schemes.find((scheme) => scheme !== '' && !isAvailable(server, scheme))
     return strange === undefined ? null : `enforce.auth.schemes requires ${strange}, but there is no provider for it`
   }),
-  'quorum-sasl-server-without-enable': onKey('quorum.auth.serverRequireSasl', (server) =>
-    server.isTrue('quorum.auth.serverRequireSasl') && !server.isTrue('quorum.auth.enableSasl')
-      ? 'quorum.auth.serverRequireSasl is true, but quorum.auth.enableSasl is not'
-      : null,
-  ),
-  'quorum-sasl-learner-without-enable': onKey('quorum.auth.learnerRequireSasl', (server) =>
-    server.isTrue('quorum.auth.learnerRequireSasl') && !server.isTrue('quorum.auth.enableSasl')
-      ? 'quorum.auth.learnerRequireSasl is true, but quorum.auth.enableSasl is not'
-      : null,
-  ),
+  'quorum-sasl-server-without-enable': onSwitchWithout('quorum.auth.serverRequireSasl', 'quorum.auth.enableSasl'),
+  'quorum-sasl-learner-without-enable': onSwitchWithout('quorum.auth.learnerRequireSasl', 'quorum.auth.enableSasl'),
   'quorum-sasl-server-without-learner': onKey('quorum.auth.serverRequireSasl', (server) =>
     server.isTrue('quorum.auth.enableSasl') &&
     server.isTrue('quorum.auth.serverRequireSasl') &&

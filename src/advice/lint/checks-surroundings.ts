@@ -4,7 +4,7 @@ import type { ServerView } from '../../config/deployment/server-view.ts'
 import type { Site } from '../../config/deployment/site.ts'
 import { canBeHost, isWildcard, isLoopback } from '../../config/zoocfg/host-name.ts'
 import { hintOf } from '../../config/zoocfg/hint.ts'
-import { onKey } from './check.ts'
+import { inFile, onKey } from './check.ts'
 import type { Check, Checks, EnsembleChecks } from './check.ts'
 import { listenersOf } from './listeners.ts'
 import type { Listener } from './listeners.ts'
@@ -21,7 +21,7 @@ export const SURROUNDING_CHECKS: Checks = {
         ? { [wordsKey(file, 'zkServer.sh start')]: 'zkServer.sh start-foreground' }
         : { [wordsKey(file, '-daemon')]: null }
     const edits = mode === 'foreground' ? { [wordsKey(file, 'Type=forking')]: 'Type=simple' } : toForeground
-    const site = { entry: null, key: null, file, at: place, edits }
+    const site = { ...inFile(file, place), edits }
     if (mode === 'foreground') {
       yield {
         ...site,
@@ -62,7 +62,7 @@ export const SURROUNDING_CHECKS: Checks = {
     // A larger limit in a client is the usual way to list a large folder.
     if (!(bytes < own)) return
     const what = `jute.maxbuffer is ${bytes} in CLIENT_JVMFLAGS, but ${own} for the server`
-    yield { entry: null, key: null, file: option.file, at: { line: option.line, column: 1 }, what }
+    yield { ...inFile(option.file, { line: option.line, column: 1 }), what }
   },
   'maxbuffer-lowered': onKey('jute.maxbuffer', (server) => {
     const largest = (server.dataLogDir ?? server.dataDir)?.largestRecordBytes?.() ?? 0

@@ -11,7 +11,7 @@ import { isBefore, parseRelease, releaseText } from '../../config/catalogue/rele
 import type { Release } from '../../config/catalogue/release.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 import { checkSetting } from '../../config/zoocfg/setting-check.ts'
-import { onKey, onNumber } from './check.ts'
+import { onKey, onNumber, onText } from './check.ts'
 import { KAFKA } from '../../config/formats/start-script.ts'
 import { isPrometheus } from './listeners.ts'
 import { hasMark } from './checks-text.ts'
@@ -73,12 +73,9 @@ export const VALUE_CHECKS: Checks = {
     const what = `${line.key} must be a whole number, got "${line.value}"${hintOf(line.value)}`
     return { what: `${what}; Apache uses the default${defaultText(knob)}`, ...fixTextOf(line, knob) }
   }),
-  'prealloc-malformed': onKey('preAllocSize', (server) => {
-    const value = server.written('preAllocSize')
-    return value === null || javaLong(value) !== null
-      ? null
-      : `preAllocSize must be a whole number of KiB, got "${value}"; Apache uses 65536`
-  }),
+  'prealloc-malformed': onText('preAllocSize', (value) =>
+    javaLong(value) !== null ? null : `preAllocSize must be a whole number of KiB, got "${value}"; Apache uses 65536`,
+  ),
   'admin-server-not-off': onKey('admin.enableServer', (server) => {
     const value = server.written('admin.enableServer')
     if (value === null || value === 'false' || value.toLowerCase() === 'true') return null
@@ -110,30 +107,22 @@ export const VALUE_CHECKS: Checks = {
       fix: { kind: 'set', value: used },
     }
   }),
-  'snapshot-codec-unknown': onKey('snapshot.compression.method', (server) => {
-    const value = server.written('snapshot.compression.method')
-    return value === null || CODECS.includes(value.toLowerCase())
+  'snapshot-codec-unknown': onText('snapshot.compression.method', (value) =>
+    CODECS.includes(value.toLowerCase()) ? null : `snapshot.compression.method must be gz or snappy, got "${value}"`,
+  ),
+  'election-alg-not-3': onText('electionAlg', (value) =>
+    javaLong(value) === null || javaLong(value) === 3 ? null : `electionAlg must be 3, got ${value}`,
+  ),
+  'peer-type-unknown': onText('peerType', (value) =>
+    ['observer', 'participant'].includes(value.toLowerCase())
       ? null
-      : `snapshot.compression.method must be gz or snappy, got "${value}"`
-  }),
-  'election-alg-not-3': onKey('electionAlg', (server) => {
-    const value = server.written('electionAlg')
-    return value === null || javaLong(value) === null || javaLong(value) === 3
+      : `peerType must be participant or observer, got "${value}"`,
+  ),
+  'digest-algorithm-unknown': onText('DigestAuthenticationProvider.digestAlg', (value) =>
+    findDigestAlgorithm(value) !== null
       ? null
-      : `electionAlg must be 3, got ${value}`
-  }),
-  'peer-type-unknown': onKey('peerType', (server) => {
-    const value = server.written('peerType')
-    return value === null || ['observer', 'participant'].includes(value.toLowerCase())
-      ? null
-      : `peerType must be participant or observer, got "${value}"`
-  }),
-  'digest-algorithm-unknown': onKey('DigestAuthenticationProvider.digestAlg', (server) => {
-    const value = server.written('DigestAuthenticationProvider.digestAlg')
-    return value === null || findDigestAlgorithm(value) !== null
-      ? null
-      : `DigestAuthenticationProvider.digestAlg is "${value}", an unknown algorithm`
-  }),
+      : `DigestAuthenticationProvider.digestAlg is "${value}", an unknown algorithm`,
+  ),
   'cnxn-factory-class-missing': onClass('serverCnxnFactory'),
   'watch-manager-class-missing': onClass('watchManagerName'),
   'metrics-provider-class-missing': function* (server) {
@@ -421,10 +410,7 @@ function hasOwnRule({ key, value }: Given): boolean {
 }
 
 function onClass(key: string): Check {
-  return onKey(key, (server) => {
-    const value = server.written(key)
-    return value === null || isClassName(value) ? null : `${key} must be a full class name, got "${value}"`
-  })
+  return onText(key, (value) => (isClassName(value) ? null : `${key} must be a full class name, got "${value}"`))
 }
 
 function hasOnlyJarsOfKafka({ files, jvm }: ServerView): boolean {

@@ -47,7 +47,7 @@ export function findingOf(rule: RuleText, site: Site, view: ServerView): TypedFi
     mend,
     rollout,
     ...(fix === null || rollout.kind === 'rolling' ? { fix } : { fix: null, withheldFix: fix }),
-    typedFix: { ...typedFix, lineEdit, edits: definiteEdits(rule.id, site, typedFix.changes) },
+    typedFix: { ...typedFix, edits: definiteEdits(rule.id, site, typedFix.changes) },
   }
 }
 

@@ -76,9 +76,5 @@ export interface LintFinding {
 /** A finding with the fix from which its texts come. */
 export interface TypedFinding extends LintFinding {
   /** `edits` is null if the user must choose a value, or change something else than a setting or a volume. */
-  readonly typedFix: Fix & {
-    readonly edits: Edits | null
-    /** `fix`, also if it needs steps or consent. */
-    readonly lineEdit: LineEdit | null
-  }
+  readonly typedFix: Fix & { readonly edits: Edits | null }
 }

@@ -1,10 +1,9 @@
 /** Bugs of the Java client library. */
 import type { KnownBug } from './known-bug.ts'
 
-export const CLIENT_BUGS: readonly KnownBug[] = [
+export const CLIENT_BUGS: readonly Omit<KnownBug, 'side'>[] = [
   {
     id: 'ZOOKEEPER-4921',
-    side: 'client',
     harm: 'cuts-clients',
     title: 'A new client gives up if no server answers within its session timeout.',
     about: 'The client counts a session that it never had as expired, and stops trying.',
@@ -18,7 +17,6 @@ export const CLIENT_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4508',
-    side: 'client',
     harm: 'cuts-clients',
     title: 'A client that reaches no server never learns that its session has expired.',
     about: 'Only a server can report the expiry, so the client stays in the state Disconnected.',
@@ -31,7 +29,6 @@ export const CLIENT_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4293',
-    side: 'client',
     harm: 'cuts-clients',
     title: 'A client with Netty can hang while it reconnects.',
     about: 'Two threads of the client wait for each other when a connection fails.',
@@ -44,7 +41,6 @@ export const CLIENT_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4514',
-    side: 'client',
     harm: 'cuts-clients',
     title: 'A client with Netty fails with an error when its connection closes during a login.',
     about: 'The client sends on a channel that is gone.',
@@ -63,7 +59,6 @@ export const CLIENT_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4377',
-    side: 'client',
     harm: 'cuts-clients',
     title: 'An old client fails with a null pointer on a new error code.',
     about:
@@ -77,7 +72,6 @@ export const CLIENT_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3112',
-    side: 'client',
     harm: 'leaks',
     title: 'A client leaks a file descriptor for each attempt to reach an unknown host.',
     about: 'The socket is not closed when the name does not resolve.',
@@ -93,7 +87,6 @@ export const CLIENT_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3706',
-    side: 'client',
     harm: 'leaks',
     title: 'A client that is closed without a connection keeps its thread.',
     about: 'The sending thread goes on connecting after close().',

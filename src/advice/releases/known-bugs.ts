@@ -4,7 +4,11 @@ import { SERVER_BUGS } from './server-bugs.ts'
 import { VULNERABILITIES } from './vulnerabilities.ts'
 
 /** Bugs that any ensemble can meet come first, and among them the worst. */
-export const KNOWN_BUGS: readonly KnownBug[] = [...SERVER_BUGS, ...VULNERABILITIES, ...CLIENT_BUGS].toSorted(
+export const KNOWN_BUGS: readonly KnownBug[] = [
+  ...onSide('server', SERVER_BUGS),
+  ...VULNERABILITIES,
+  ...onSide('client', CLIENT_BUGS),
+].toSorted(
   (one, other) =>
     Number(one.onlyWhen !== undefined) - Number(other.onlyWhen !== undefined) ||
     HARMS.indexOf(one.harm) - HARMS.indexOf(other.harm),
@@ -21,4 +25,8 @@ export function fixedReleasesOf(id: string): readonly string[] {
   const bug = findBug(id)
   if (bug === null) throw new TypeError(`${id} is not among the known bugs`)
   return bug.fixed
+}
+
+function onSide(side: KnownBug['side'], bugs: readonly Omit<KnownBug, 'side'>[]): readonly KnownBug[] {
+  return bugs.map(({ id, otherIds, ...rest }) => ({ id, ...(otherIds && { otherIds }), side, ...rest }))
 }

@@ -1,13 +1,13 @@
 /** The differences between two releases of Apache ZooKeeper for one configuration. */
 import { allKnobs } from '../../config/catalogue/catalogue.ts'
 import type { KnobRecord } from '../../config/catalogue/knob-record.ts'
-import { isBefore, lacksFix, parseRelease, type Release } from '../../config/catalogue/release.ts'
+import { isBefore, lacksFix, parseRelease, type Release, versionText } from '../../config/catalogue/release.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
 import { openConditions, type Setup } from './exposure.ts'
 import type { KnownBug } from './known-bug.ts'
 import { RELEASE_CHANGES } from './release-changes.ts'
-import { isOlder, releasesIn, versionText } from './release-lines.ts'
+import { isOlder, releasesIn } from './release-lines.ts'
 import { exposedBugs, releaseNotice, type ListedBug, type ReleaseNotice, hasBug } from './release-notice.ts'
 
 interface ChangedDefault {

@@ -1,5 +1,5 @@
 /** The releases of Apache ZooKeeper, from its tags and the news of its web site. */
-import { isBefore, releaseText, type Release } from '../../config/catalogue/release.ts'
+import { isBefore, type Release } from '../../config/catalogue/release.ts'
 
 /** The tables in this folder follow Apache's source and its security page up to this day. */
 export const TABLE_DATE = '2026-07-17'
@@ -54,11 +54,6 @@ export function coverageOf(release: Release): 'covered' | 'older' | 'newer' {
 
 export function isOlder(release: Release, other: Release): boolean {
   return isSameLine(release, other) ? (release.patch ?? 0) < (other.patch ?? 0) : isBefore(release, other)
-}
-
-/** `3.8.4`, or `3.8` without a patch number. */
-export function versionText(release: Release): string {
-  return release.patch === undefined ? releaseText(release) : `${releaseText(release)}.${release.patch}`
 }
 
 function isSameLine(one: Release, other: Release): boolean {

@@ -1,9 +1,9 @@
 /** The known bugs of one release with one configuration. */
-import { type Release, lacksFix } from '../../config/catalogue/release.ts'
+import { lacksFix, type Release, versionText } from '../../config/catalogue/release.ts'
 import { conditionsText, openConditions, type Setup, outlastsFix } from './exposure.ts'
 import { affects, type Harm, type KnownBug } from './known-bug.ts'
 import { KNOWN_BUGS } from './known-bugs.ts'
-import { ALL_RELEASES, coverageOf, isOlder, lineOf, releasesIn, TABLE_DATE, versionText } from './release-lines.ts'
+import { ALL_RELEASES, coverageOf, isOlder, lineOf, releasesIn, TABLE_DATE } from './release-lines.ts'
 
 export interface ListedBug {
   /** `ZOOKEEPER-3988` or `CVE-2024-23944`. */

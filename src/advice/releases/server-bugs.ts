@@ -1,10 +1,9 @@
 /** Bugs of the server. The fixed releases are the first tags that contain Apache's commit for the issue. */
 import type { KnownBug } from './known-bug.ts'
 
-export const SERVER_BUGS: readonly KnownBug[] = [
+export const SERVER_BUGS: readonly Omit<KnownBug, 'side'>[] = [
   {
     id: 'ZOOKEEPER-2846',
-    side: 'server',
     harm: 'loses-data',
     title: 'A server that got a snapshot and then leads can pass on a log with a gap.',
     about:
@@ -25,7 +24,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4925',
-    side: 'server',
     harm: 'loses-data',
     title: 'A server that caught up and then leads can pass on a history with a gap.',
     about:
@@ -40,7 +38,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4785',
-    side: 'server',
     harm: 'loses-data',
     title: 'A follower that fails while it catches up can lose committed writes.',
     about:
@@ -54,7 +51,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3911',
-    side: 'server',
     harm: 'loses-data',
     title: 'Writes that clients have seen can vanish after two elections in a row.',
     about:
@@ -69,7 +65,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   {
     id: 'ZOOKEEPER-4712',
     otherIds: ['ZOOKEEPER-4541', 'ZOOKEEPER-4502'],
-    side: 'server',
     harm: 'loses-data',
     title: 'A follower that loses its leader can keep writing its log, and end with other data.',
     about:
@@ -84,7 +79,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3642',
-    side: 'server',
     harm: 'loses-data',
     title: 'A follower keeps other data than the leader after an interrupted snapshot transfer.',
     about:
@@ -100,7 +94,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-2872',
-    side: 'server',
     harm: 'loses-data',
     title: 'A power failure soon after a snapshot transfer loses writes on that server.',
     about:
@@ -115,7 +108,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3701',
-    side: 'server',
     harm: 'loses-data',
     title: 'A full log disk can leave two servers with different data.',
     about:
@@ -130,7 +122,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3644',
-    side: 'server',
     harm: 'loses-data',
     title: 'A server without a snapshot starts with an empty tree.',
     about:
@@ -144,7 +135,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3231',
-    side: 'server',
     harm: 'loses-data',
     title: 'Purging can delete the last snapshot that is intact.',
     about:
@@ -160,7 +150,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3471',
-    side: 'server',
     harm: 'loses-data',
     title: 'An ephemeral znode of an upgraded local session can stay forever.',
     about:
@@ -174,7 +163,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4306',
-    side: 'server',
     harm: 'stops-server',
     title: 'A session with very many ephemeral znodes writes a record that no server can read.',
     about:
@@ -190,7 +178,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-2623',
-    side: 'server',
     harm: 'stops-server',
     title: 'A check request outside a multi damages the transaction log.',
     about:
@@ -205,7 +192,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-2332',
-    side: 'server',
     harm: 'stops-server',
     title: 'A server does not start with an empty transaction log file.',
     about:
@@ -227,7 +213,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4846',
-    side: 'server',
     harm: 'stops-server',
     title: 'A server does not start because a znode refers to an ACL that its snapshot lacks.',
     about:
@@ -243,7 +228,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4269',
-    side: 'server',
     harm: 'stops-server',
     title: 'A server that ended during a snapshot transfer does not start again.',
     about: 'The server has stored the snapshot of a new epoch, but not yet the file currentEpoch.',
@@ -259,7 +243,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-2307',
-    side: 'server',
     harm: 'stops-server',
     title: 'A server does not start because acceptedEpoch is less than currentEpoch.',
     about: 'Writing the file acceptedEpoch failed once, and the server went on with the value in memory.',
@@ -275,7 +258,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4843',
-    side: 'server',
     harm: 'stops-server',
     title: 'The server refuses every record as too long.',
     about: 'The server adds a margin of the same size to the limit, and the sum overflows.',
@@ -288,7 +270,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4394',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A follower fails to rejoin while clients write.',
     about:
@@ -302,7 +283,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4409',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A follower fails with an error when its leader goes away.',
     about:
@@ -327,7 +307,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-2164',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A restarted server cannot rejoin when its server line has 0.0.0.0.',
     about: 'The server announces the wildcard address for elections, so servers with a higher id cannot connect back.',
@@ -341,7 +320,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3756',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'Elections take very long while one server does not answer at all.',
     about:
@@ -357,7 +335,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3769',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A malformed election message keeps a server out of all later elections.',
     about: 'The thread that receives votes dies on an incomplete message, and is not started again.',
@@ -374,7 +351,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3758',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A follower cannot connect to a leader that does not answer ping.',
     about: 'The follower tests the only address of the leader with ICMP, finds none that is reachable, and fails.',
@@ -390,7 +366,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3991',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A server never opens its election port.',
     about: 'The server looks its name up once, and repeats the bind with the failed result.',
@@ -405,7 +380,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4728',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A server that wins an election cannot open its quorum port.',
     about:
@@ -422,7 +396,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   {
     id: 'ZOOKEEPER-3829',
     otherIds: ['ZOOKEEPER-3814', 'ZOOKEEPER-3830', 'ZOOKEEPER-3842'],
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A rolling restart with a changed server list leaves a leader that commits nothing.',
     about:
@@ -438,7 +411,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4886',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'An observer with a lower id than the voters cannot join with SASL.',
     about: 'A voter that connects back to an observer does not log in.',
@@ -451,7 +423,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3832',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'A valid certificate is refused if it has other kinds of alternative names.',
     about: 'The check of host names fails on an alternative name that is neither a DNS name nor an address.',
@@ -471,7 +442,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3988',
-    side: 'server',
     harm: 'cuts-clients',
     title: 'With Netty, a new server leaves probes unanswered until it has a quorum.',
     about:
@@ -492,7 +462,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4453',
-    side: 'server',
     harm: 'cuts-clients',
     title: 'With Netty, a server without a quorum closes every connection.',
     about:
@@ -509,7 +478,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4247',
-    side: 'server',
     harm: 'cuts-clients',
     title: 'With Netty, requests fail with an error during an election.',
     about:
@@ -529,7 +497,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4537',
-    side: 'server',
     harm: 'cuts-clients',
     title: 'A committed write can wait until the next request arrives.',
     about:
@@ -543,7 +510,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4814',
-    side: 'server',
     harm: 'cuts-clients',
     title: 'Clients that send no read-only flag cannot read the reply to their connect request.',
     about: 'The server always appends the flag. Some old libraries take the extra byte as an error.',
@@ -557,7 +523,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4477',
-    side: 'server',
     harm: 'cuts-clients',
     title: 'One failed renewal of the Kerberos ticket prevents all later ones.',
     about:
@@ -572,7 +537,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3131',
-    side: 'server',
     harm: 'leaks',
     title: 'With Netty, the watches of closed connections fill the heap.',
     about:
@@ -586,7 +550,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4309',
-    side: 'server',
     harm: 'leaks',
     title: 'A thread stays for each stopped election listener.',
     about:
@@ -601,7 +564,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4839',
-    side: 'server',
     harm: 'security',
     title: 'With DIGEST-MD5, a client with one valid password can log in under a name that does not exist.',
     about:
@@ -616,7 +578,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3306',
-    side: 'server',
     harm: 'loses-data',
     title: 'A znode can become inaccessible on a server that got a snapshot from the leader.',
     about: 'The snapshot has the znode, but not its new ACL. Requests for this znode then fail on that server.',
@@ -630,7 +591,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3144',
-    side: 'server',
     harm: 'loses-data',
     title: 'Servers can disagree about sessions and their ephemeral znodes.',
     about:
@@ -645,7 +605,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-3496',
-    side: 'server',
     harm: 'stops-server',
     title: 'A transaction above jute.maxbuffer stops the service.',
     about: 'A request within the limit can become a larger transaction, which the servers cannot read.',
@@ -660,7 +619,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4787',
-    side: 'server',
     harm: 'leaves-quorum',
     title: 'Servers with different default character sets form no quorum.',
     about: 'A server writes its election messages in the character set of its JVM, and the others cannot read them.',
@@ -674,7 +632,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4289',
-    side: 'server',
     harm: 'slows',
     title: 'Metrics for Prometheus slow down reads and writes.',
     about: 'The threads that process requests also update the summaries of the provider, and wait for their locks.',
@@ -688,7 +645,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4952',
-    side: 'server',
     harm: 'slows',
     title: 'A full queue of metrics causes long GC pauses.',
     about: 'The provider for Prometheus throws an exception for each value that its queue cannot take.',
@@ -703,7 +659,6 @@ export const SERVER_BUGS: readonly KnownBug[] = [
   },
   {
     id: 'ZOOKEEPER-4858',
-    side: 'server',
     harm: 'slows',
     title: 'A sync request stalls a follower while it writes a snapshot.',
     about: 'Both take the same lock. The thread that reads from the leader then waits until the snapshot is complete.',

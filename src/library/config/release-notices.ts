@@ -1,7 +1,6 @@
-import { parseRelease } from '../../config/catalogue/release.ts'
+import { parseRelease, versionText } from '../../config/catalogue/release.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import { ServerView } from '../../config/deployment/server-view.ts'
-import { versionText } from '../../advice/releases/release-lines.ts'
 import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../advice/releases/release-notice.ts'
 
 /**

@@ -1,5 +1,5 @@
 /** Flags that several commands take, besides those of a plan. */
-import { commandLineOnly, flag, heading, type Flag } from '../../../base/text/flag.ts'
+import { commandLineOnly, flag, type Flag, heading, reworded } from '../../../base/text/flag.ts'
 import { ENGINE_FLAG, LOCAL_ENGINE_FLAG, SERVERS_FLAG, SET_FLAG } from '../../../plan/profiles/run-flags.ts'
 
 /** Commands with flags for output formats also get `--format`. */
@@ -31,15 +31,7 @@ export const CONFIGURATION_FLAGS = [
 ]
 
 /** For commands that cannot use running servers. */
-export const LOCAL_CONFIGURATION_FLAGS = [
-  heading('Configuration:'),
-  PROFILE_FLAG,
-  CONFIG_FLAG,
-  SERVERS_FLAG,
-  SET_FLAG,
-  LOCAL_ENGINE_FLAG,
-  PRINT_CONFIG_FLAG,
-]
+export const LOCAL_CONFIGURATION_FLAGS = reworded(CONFIGURATION_FLAGS, { '--engine <name>': LOCAL_ENGINE_FLAG.about })
 
 export const HOSTS_FLAGS = [
   heading('Several machines:'),
