@@ -19,7 +19,7 @@ export type EnsembleChecks = Partial<
 >
 
 /** A message with a fix text that names the line to write. */
-type Advised = Required<Pick<Site, 'what' | 'mend'>>
+export type Advised = Required<Pick<Site, 'what' | 'mend'>>
 
 /** @param look returns the message, or null if the rule does not apply */
 export function onKey(key: string, look: (server: ServerView) => string | Advised | null): Check {

@@ -4,9 +4,8 @@ import { lacksFix } from '../../config/catalogue/release.ts'
 import { partKey } from '../../config/deployment/change-keys.ts'
 import { POD_FIELDS } from '../../config/deployment/field-edits.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
-import type { Site } from '../../config/deployment/site.ts'
 import type { HealthCheck } from '../../config/formats/health-check.ts'
-import { inFile, type Checks } from './check.ts'
+import { type Advised, type Checks, inFile } from './check.ts'
 import { LIKE_CLIENT_PORT } from './checks-container.ts'
 import { listenersOf } from './listeners.ts'
 
@@ -55,9 +54,7 @@ export const HEALTH_CHECKS: Checks = {
   },
 }
 
-type Problem = Required<Pick<Site, 'what' | 'mend'>>
-
-function wordProblem({ kind, word }: HealthCheck, server: ServerView): Problem | null {
+function wordProblem({ kind, word }: HealthCheck, server: ServerView): Advised | null {
   if (word === null || !WORDS.has(word)) return null
   const written = server.written(WORDS_KEY)
   const { release = server.release } = server.files
@@ -71,7 +68,7 @@ function wordProblem({ kind, word }: HealthCheck, server: ServerView): Problem |
   }
 }
 
-function leaderProblem({ kind, needsService, usesAdminServer }: HealthCheck, server: ServerView): Problem | null {
+function leaderProblem({ kind, needsService, usesAdminServer }: HealthCheck, server: ServerView): Advised | null {
   if (needsService !== true || usesAdminServer || server.written('leaderServes') !== 'no' || !server.isDistributed)
     return null
   return {
@@ -80,7 +77,7 @@ function leaderProblem({ kind, needsService, usesAdminServer }: HealthCheck, ser
   }
 }
 
-function portProblem({ kind, port, word, usesAdminServer }: HealthCheck, server: ServerView): Problem | null {
+function portProblem({ kind, port, word, usesAdminServer }: HealthCheck, server: ServerView): Advised | null {
   // Another port can belong to an agent in the JVM, or to another container of the pod.
   if (port === null || !(usesAdminServer || word !== null || LIKE_CLIENT_PORT.test(String(port)))) return null
   if (usesAdminServer && !server.isTrue('admin.enableServer')) {

@@ -1,6 +1,5 @@
 /** A bug of Apache ZooKeeper that matters to operators. The records are in `server-bugs`, `client-bugs` and `vulnerabilities`. */
 import { lacksFix, type Release } from '../../config/catalogue/release.ts'
-import type { EntryTrace } from '../../config/signals/log-entry.ts'
 import { releasesIn } from './release-lines.ts'
 
 /** Worst first. */
@@ -38,6 +37,18 @@ export type Condition =
   | 'huge-buffer'
   | 'close-session-txn'
 
+/** An entry of a log, with its exceptions. */
+interface BugTrace {
+  /** A fixed part of at least seven characters, in the message, an exception or a stack frame. */
+  readonly text: string
+  /** Must match the entry. */
+  readonly message?: RegExp
+  /** The name of a class without its package, anywhere in the chain. */
+  readonly exception?: string
+  /** Parts of `package.Class.method`, all in the stack of that exception. */
+  readonly frames?: readonly string[]
+}
+
 /** Signals of `config/signals`. */
 type Symptom = 'second-link' | 'peer-blocked' | 'other-members' | 'other-data' | 'large-record' | 'metrics-dropped'
 
@@ -67,7 +78,7 @@ export interface KnownBug {
   readonly onlyWhen?: string
   /** True: a setting prevents it, and `lint` reports its absence. The bug then does not count against a release. */
   readonly hasLintRule?: true
-  readonly traces: readonly EntryTrace[]
+  readonly traces: readonly BugTrace[]
   /** True: the traces can have other causes too. */
   readonly hasAmbiguousTraces?: true
   /** True: each election leaves the traces, so they count only as a part of an incident. */

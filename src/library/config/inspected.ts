@@ -1,4 +1,5 @@
 /** The roles, settings and load of running servers, for `inspect`. */
+import { groupsOf } from '../../base/kernel/groups.ts'
 import { serverFigures, numberOf, type ServerFigures } from '../../harness/ensemble/server-figures.ts'
 import type { ServerReport } from '../../harness/ensemble/remote/server-report.ts'
 import type { RemoteAccess } from '../../plan/model/engine.ts'
@@ -119,17 +120,12 @@ function serverOf({ endpoint, id, role, version, counters, basicCounters, notes 
 
 /** By key, in the order reported. A setting that differs between servers has one row per value. */
 function settingsOf(reported: readonly ReportedSettings[], release: Release | null): Inspection['settings'] {
-  type Row = Inspection['settings'][number]
-  const rows = new Map<string, Map<string, Row>>()
-  for (const server of reported) {
-    for (const setting of release === null ? runningSettings(server) : runningSettings(server, release)) {
-      const ofKey = rows.get(setting.key) ?? new Map<string, Row>()
-      const known = ofKey.get(setting.value)
-      ofKey.set(setting.value, { ...setting, servers: [...(known?.servers ?? []), server.name] })
-      rows.set(setting.key, ofKey)
-    }
-  }
-  return [...rows.values()].flatMap((ofKey) => [...ofKey.values()])
+  const all = reported.flatMap((server) =>
+    runningSettings(server, release ?? undefined).map((setting) => ({ setting, name: server.name })),
+  )
+  return groupsOf(all, ({ setting }) => setting.key)
+    .flatMap((ofKey) => groupsOf(ofKey, ({ setting }) => setting.value))
+    .map((alike) => ({ ...(alike.at(-1) ?? alike[0]).setting, servers: alike.map(({ name }) => name) }))
 }
 
 function workloadOf({ seconds, earlier, later }: CounterReadings): InspectedWorkload | null {

@@ -51,7 +51,7 @@ export interface WorkloadPart {
 }
 
 /** The values of a security profile; null if a lower layer sets the value. */
-export interface SecurityPart {
+interface SecurityPart {
   readonly clientTls: boolean | null
   readonly clientAuth: ClientAuthentication | null
 }

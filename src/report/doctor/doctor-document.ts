@@ -181,8 +181,6 @@ function unknownText(inputs: readonly DiagnosedInput[]): string {
   )}${unknown}.`
 }
 
-type LogFigures = NonNullable<DiagnosedInput['log']>
-
 function inputCells({ file, kind, log }: DiagnosedInput): readonly Text[] {
   return log === undefined
     ? [file, kind, '', '', '']

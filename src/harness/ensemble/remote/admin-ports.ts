@@ -1,6 +1,5 @@
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import { counted } from '../../../base/text/numbers.ts'
-import { isClusterAddress } from '../../../config/formats/cluster-address.ts'
 import type { RemoteAccess } from '../../../plan/model/engine.ts'
 import { endpointText, parseConnectString, type Endpoint } from '../../../protocol/client/connect-string.ts'
 
@@ -15,7 +14,7 @@ export interface AdminPorts {
 export function adminPortsAt(connect: string, { adminPort, adminPorts }: RemoteAccess): AdminPorts {
   if (adminPorts === undefined) return { adminPort }
   const where = '--admin-port'
-  if (isClusterAddress(connect))
+  if (/^k8s:\//i.test(connect))
     throw new ZktuneError('UsageConflict', { where, what: 'all pods have the same port', mend: 'Specify one port.' })
   const { hosts } = parseConnectString(connect)
   if (hosts.length !== adminPorts.length) {
