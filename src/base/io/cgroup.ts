@@ -45,10 +45,20 @@ export interface CpuThrottling {
 /** Null: no quota, or the kernel does not count. */
 export function cgroupThrottling(root = '/'): CpuThrottling | null {
   const limit = cpuLimit(root)
-  if (limit === null) return null
-  const periods = fieldIn(limit.folder, 'cpu.stat', 'nr_periods')
-  const throttledPeriods = fieldIn(limit.folder, 'cpu.stat', 'nr_throttled')
-  return periods === null || throttledPeriods === null ? null : { cores: limit.value, periods, throttledPeriods }
+  const counts = limit && throttlingIn(limit.folder)
+  return counts && { cores: limit.value, ...counts }
+}
+
+/** The counts of the group in this folder; null: it has none. */
+export function throttlingIn(folder: string): Omit<CpuThrottling, 'cores'> | null {
+  const periods = fieldIn(folder, 'cpu.stat', 'nr_periods')
+  const throttledPeriods = fieldIn(folder, 'cpu.stat', 'nr_throttled')
+  return periods === null || throttledPeriods === null ? null : { periods, throttledPeriods }
+}
+
+/** The folders of the groups that share out the CPU time of this process, innermost first. */
+export function cpuGroupFolders(): readonly string[] {
+  return foldersOf('cpu', '/')
 }
 
 /** CPU time that the group with the tightest quota has used; null: no quota, or the kernel does not count. */

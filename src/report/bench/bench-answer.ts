@@ -18,6 +18,7 @@ import { otherProgramsText, otherShareOf } from '../../harness/measure/machine/m
 import { eventText } from '../../base/kernel/disturbance.ts'
 import { appliedCores, cpuLimitText, unappliedCpuLimit } from '../../plan/steps/cpu-limit.ts'
 import { providerGapOf } from '../../plan/gaps/withheld-settings.ts'
+import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
 
 export const NO_RESULTS = 'No results: the run ended before anything was measured'
 
@@ -121,7 +122,14 @@ export function benchTiles(result: BenchResult): readonly Tile[] {
     { label: 'Throughput', unit: 'ops/s', ...throughput },
     ...latencyRows(result).map(({ name, p50 }): Tile => {
       const label = `${capitalised(name)} p50`
-      if (p50 === null) return { label, value: 'unknown', note: 'too few samples' }
+      if (p50 === null)
+        return {
+          label,
+          value: 'unknown',
+          note: isWithheld(leadingPhase(result)?.latencyMarks?.p50)
+            ? 'distorted by the test machine'
+            : 'too few samples',
+        }
       return {
         label,
         value: p50.value,

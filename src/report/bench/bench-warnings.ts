@@ -19,6 +19,7 @@ import { disturbanceWarnings, endWarning, isPassing } from '../../base/kernel/di
 import { summedAnswers } from '../../plan/workload/load/answer-counts.ts'
 import { staleCountText } from '../../plan/workload/load/answer-text.ts'
 import { settingsOf } from '../../plan/model/plan-settings.ts'
+import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
 
 /** The errors that the load generator counts itself: no server answered these requests. */
 const UNSENT = 'UNSENT'
@@ -41,7 +42,7 @@ export function caveatsOf(
   readonly causes: readonly string[]
 } {
   const { p50, p99 } = leadingPhase(result)?.latencyMarks ?? {}
-  const marks = marksText([p50, p99])
+  const marks = isWithheld(p50) ? '' : marksText([p50, p99])
   const star = marks === '' ? [] : [`* includes delays from ${marks}`]
   if (!isShort) return { machineNote: star[0] ?? null, causes: warningsOf(result) }
   const distortions = distortionsOf(result)

@@ -4,8 +4,10 @@ import { milliseconds, valueRange, wholeMilliseconds } from '../../base/text/num
 import type { OperationKind, RunPlan } from '../../plan/model/plan.ts'
 import { mainOperationOf } from '../../plan/model/read-or-write.ts'
 import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/result/bench-result.ts'
-import { right, table, type Document } from '../document/document.ts'
+import { right, table, type Document, paragraph } from '../document/document.ts'
 import { loadOf } from './load-words.ts'
+import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
+import { NEEDS_REAL_LIMIT } from '../../harness/measure/result/metric.ts'
 
 interface ShownLatency {
   readonly us: number
@@ -17,7 +19,7 @@ interface ShownLatency {
   readonly isMarked: boolean
 }
 
-/** A figure is null with too few samples. */
+/** A figure is null with too few samples, or if it is withheld. */
 type LatencyRow = { readonly name: string } & Readonly<Record<(typeof FIGURES)[number], ShownLatency | null>>
 
 /** Rarer notifications get a row only with all its figures. The details always have them. */
@@ -56,6 +58,7 @@ export function latencyRows(result: BenchResult): readonly LatencyRow[] {
       const interval = figure === 'max' || values.includes(0) ? null : meanInterval(values)
       const us = interval?.value ?? all.latencyUs[figure]
       const isMarked = figure !== 'max' && Boolean(phase.latencyMarks?.[figure])
+      if (isWithheld(phase.latencyMarks?.[figure === 'max' ? 'p99' : figure])) return null
       return us === null ? null : { us, value: text(us), range: interval && valueRange(interval, text), isMarked }
     }
     return [{ name, p50: shown('p50'), p99: shown('p99'), max: shown('max') }]
@@ -84,12 +87,20 @@ export function latencyRows(result: BenchResult): readonly LatencyRow[] {
 }
 
 export function latencyTable(result: BenchResult): Document {
+  const { name = '', latencyMarks: marks } = leadingPhase(result) ?? {}
+  const load = loadOf(name, result)
+  if (marks?.p50 === 'imitated-limit') return paragraph(`No latency ${load}: ${NEEDS_REAL_LIMIT}.`)
+  if (isWithheld(marks?.p50))
+    return paragraph(
+      `No latency ${load}: requests waited for the cores of this machine. Use a lower --rate, or --hosts.`,
+    )
+  const missing = isWithheld(marks?.p99) ? 'left out*' : 'needs a longer run'
   const cell = (latency: ShownLatency | null): string =>
     latency === null
-      ? 'needs a longer run'
+      ? missing
       : `${latency.value} ms${latency.isMarked ? '*' : ''}${latency.range === null ? '' : ` (${latency.range})`}`
   return table(
-    [loadOf(leadingPhase(result)?.name ?? '', result), ...right(...FIGURES)],
+    [load, ...right(...FIGURES)],
     latencyRows(result).map((row) => [row.name, ...FIGURES.map((figure) => cell(row[figure]))]),
   )
 }

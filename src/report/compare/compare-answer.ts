@@ -43,6 +43,7 @@ import {
 import { equalSentences, gapSentences } from './side-gaps.ts'
 import { changedText, mainClause, needsNoVerdict, SPEED_NEUTRAL, tradeSentences } from './calculated-text.ts'
 import { spikeSentence } from './cycle-note.ts'
+import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
 
 /** The most important first. */
 const VERDICTS: readonly ArmVerdict[] = ['failed', 'better', 'mixed', 'worse', 'inconclusive', 'no-difference']
@@ -335,9 +336,10 @@ export function comparisonTiles(result: CompareResult, comparison: ArmComparison
           : { value: ratioText(figure), unit: figureVerdict(figure) }),
         note: `${directionText(figure)}${figure.mark === undefined ? '' : `; * includes delays from ${marksText([figure.mark])}`}`,
         look: lookOf(figure),
-        bars: isThrottled(figure)
-          ? sides(1, figure.ratio ?? 1, (each) => percent(each, 'whole'))
-          : sides(baseline, value, (each) => valueText(each, unit) + (figure.mark === undefined ? '' : '*')),
+        bars:
+          isThrottled(figure) || isWithheld(figure.mark)
+            ? sides(1, figure.ratio ?? 1, (each) => percent(each, 'whole'))
+            : sides(baseline, value, (each) => valueText(each, unit) + (figure.mark === undefined ? '' : '*')),
       },
     ]
   })

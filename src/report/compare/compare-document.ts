@@ -261,7 +261,7 @@ function outcome(result: CompareResult, comparison: ArmComparison, isVerbose: bo
           2,
         ),
       ),
-      figuresTable(result, comparison, measured),
+      figuresTable(result, comparison, measured, true),
       paragraph(footnote(result, comparison, isVerbose)),
     ),
   ]
@@ -271,6 +271,7 @@ export function figuresTable(
   result: CompareResult,
   comparison: ArmComparison,
   measured: readonly ComparedFigure[],
+  isComplete = false,
 ): Document {
   const { arm, figures } = comparison
   return table(
@@ -288,7 +289,7 @@ export function figuresTable(
       ...(each.metric === FAILOVER_METRIC ? clientRows(result, comparison) : []),
       [
         metricWords(each.metric),
-        ...sideTexts(each),
+        ...sideTexts(each, isComplete),
         ratioText(each),
         intervalText(each),
         figures.includes(each) && !isUntested(comparison) ? figureVerdict(each) : '-',

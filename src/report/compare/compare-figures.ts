@@ -17,6 +17,7 @@ import {
   TOO_FEW_PAIRS,
 } from '../../base/text/numbers.ts'
 import { metricText } from '../../harness/measure/result/metric.ts'
+import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
 
 /** A reader notices a larger gap between the change and the two medians. */
 const APART_SHARE = 0.05
@@ -53,11 +54,16 @@ export function isThrottled({ basis }: ComparedFigure): boolean {
   return basis?.kind === 'cpu-shares' || basis?.kind === 'missed-shares'
 }
 
-/** The figures of the baseline and of the other side. A throttled rate is no capacity, so it is shown as a part of the baseline's. */
-export function sideTexts(figure: ComparedFigure): readonly [baseline: string, value: string] {
+/**
+ * The figures of the baseline and of the other side. A throttled rate and a withheld latency are shown as a part of the baseline's.
+ *
+ * @param isComplete for the record of all measurements, which has such a latency too
+ */
+export function sideTexts(figure: ComparedFigure, isComplete = false): readonly [baseline: string, value: string] {
   const { baseline, value, ratio, unit, mark } = figure
-  if (isThrottled(figure)) return [percent(1), percent(ratio ?? 1, 'whole')]
   const star = mark === undefined ? '' : '*'
+  if (isThrottled(figure) || (isWithheld(mark) && !isComplete))
+    return [percent(1) + star, percent(ratio ?? 1, 'whole') + star]
   return [valueText(baseline, unit) + star, valueText(value, unit) + star]
 }
 

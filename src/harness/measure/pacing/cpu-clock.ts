@@ -60,7 +60,7 @@ export class CpuClock implements Disposable {
   }
 }
 
-function unlessEnded<T>(read: () => T): T | null {
+export function unlessEnded<T>(read: () => T): T | null {
   try {
     return read()
   } catch {

@@ -7,6 +7,7 @@ import type { ServerPhaseUse } from '../run/phase-use.ts'
 import { CpuShares, EQUAL_SHARES, KERNEL_QUOTA, type Quota } from './cpu-shares.ts'
 import { backlogShare, joinedSlices } from './joined-slices.ts'
 import type { Turn } from './turns.ts'
+import { KernelQuota } from './kernel-quota.ts'
 
 /** Shares and slices need servers on this machine. */
 export interface Pacing {
@@ -69,7 +70,10 @@ export async function runPaced(phase: PoolPhase, run: PacedRun): Promise<PacedRe
   const servers = [...(await ensemble.usage())]
   const pids = servers.map(([, { pid }]) => pid)
   using pauses = new ProcessPauses(pids)
-  using shares = quota === null ? null : new CpuShares(pids, quota, pauses)
+  const isLimit = quota?.periodMs === KERNEL_QUOTA.periodMs
+  using kernel = isLimit ? KernelQuota.open(pids, quota.cores) : null
+  using shares = quota === null || kernel !== null ? null : new CpuShares(pids, quota, pauses)
+  const throttle = kernel ?? shares
   const load = (part: PoolPhase): Promise<readonly RecordedPhase[]> => {
     if (shares !== null) return shares.during(() => pool.run(part))
     pauses.resumeAll()
@@ -89,8 +93,16 @@ export async function runPaced(phase: PoolPhase, run: PacedRun): Promise<PacedRe
     whole: parts.flat(),
     ...(pacing.slices && phase.load.kind === 'open' && parts.length > 0 && { backlog: backlogShare(parts) }),
     throttled: new Map(
-      shares &&
-        servers.map(([id, { pid }]) => [id, { limitCores: shares.quota.cores, share: shares.stoppedShare(pid) }]),
+      quota &&
+        throttle &&
+        servers.map(([id, { pid }]) => [
+          id,
+          {
+            limitCores: quota.cores,
+            share: throttle.stoppedShare(pid),
+            ...(isLimit && !kernel && { isImitated: true }),
+          },
+        ]),
     ),
   }
 }

@@ -69,7 +69,7 @@ export interface PhaseResult extends OperationResult {
 }
 
 /** The cause of a large part of a latency: the wait for a core of this machine, pauses of this machine, or the load generator. */
-export type LatencyMark = 'shared-cores' | 'machine-pauses' | 'load-generator'
+export type LatencyMark = 'imitated-limit' | 'shared-cores' | 'machine-pauses' | 'load-generator'
 
 /** Null: the latency is that of the configuration. */
 export interface LatencyMarks {

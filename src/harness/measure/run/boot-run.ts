@@ -22,6 +22,7 @@ import type { ServerCosts } from './server-costs.ts'
 import { judge } from '../result/threshold.ts'
 import { warmupLimitOf, warmUntilSteady, watchCompilers, withCounterQueries, type WarmupResult } from './warm-up.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
+import { latencyMarks } from '../result/latency-marks.ts'
 
 export interface BootOptions extends PoolHooks {
   /** Called before each phase. */
@@ -211,7 +212,10 @@ export class BootRun {
     const { name, seconds, opsPerSecond, sending, errors, clientLimited } = measured.boot
     const figure = { phase: name, metric: '', value: null, low: null, high: null, boots: 1 }
     const headline = [{ ...figure, unit: 'us' } as const, { ...figure, unit: 'ops/s' } as const]
-    const [verdict] = judge([objective], { phases: [measured.boot], headline })
+    const [verdict] = judge([objective], {
+      phases: [{ ...measured.boot, latencyMarks: latencyMarks([measured.boot]) }],
+      headline,
+    })
     const { ratePerSecond } = phase.load
     const failed = Object.values(errors).reduce((sum, count) => sum + count, 0)
     const isAnswered =

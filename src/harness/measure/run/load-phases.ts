@@ -130,10 +130,12 @@ export async function runLoad(
 
 /**
  * At a moderate rate, a JVM finds new code to compile for minutes, and a snapshot cycle would count that as the latency between snapshots.
- * The full load makes it compile early. A load that keeps its znodes would enlarge the tree instead.
+ * Its slower code would also use up a CPU limit. The full load makes it compile early.
+ * A load that keeps its znodes would enlarge the tree instead.
  */
 function warmsUpAtFullLoad(plan: RunPlan): boolean {
-  return plan.load.kind === 'open' && hasLargeSnapshots(plan) && plan.workload.shape.keepCreated !== true
+  const needsCompiledCode = hasLargeSnapshots(plan) || plan.cpuLimit !== undefined
+  return plan.load.kind === 'open' && needsCompiledCode && plan.workload.shape.keepCreated !== true
 }
 
 async function measurePhases(

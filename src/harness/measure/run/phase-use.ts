@@ -43,7 +43,12 @@ export interface ServerPhaseUse {
   /** How often requests waited for `request_throttle_max_requests`; null as above. */
   readonly throttleWaits: number | null
   /** The share of the scheduler's periods in which it reached its CPU limit; absent without a limit. */
-  readonly throttled?: { readonly limitCores: number; readonly share: number }
+  readonly throttled?: {
+    readonly limitCores: number
+    readonly share: number
+    /** zktune has paused the process, because the system allows no real limit. */
+    readonly isImitated?: true
+  }
 }
 
 interface ThreadUse {

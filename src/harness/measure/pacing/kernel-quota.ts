@@ -1,0 +1,73 @@
+/** A real CPU limit for each server, as a container has one. It needs the right to create control groups. Source: cgroups(7). */
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { cpuGroupFolders, throttlingIn } from '../../../base/io/cgroup.ts'
+import { QUOTA_PERIOD_MS } from '../../../plan/steps/cpu-limit.ts'
+import { COMPILER_THREAD } from '../run/phase-use.ts'
+import { unlessEnded } from './cpu-clock.ts'
+
+export class KernelQuota implements Disposable {
+  /** The group of zktune, to which the servers return. */
+  readonly #home: string
+  /** The folder of each group, by pid. */
+  readonly #groups = new Map<number, string>()
+
+  private constructor(home: string) {
+    this.#home = home
+  }
+
+  /** @returns null if the system does not allow it */
+  static open(pids: readonly number[], cores: number): KernelQuota | null {
+    const [home, above] = cpuGroupFolders()
+    if (home === undefined) return null
+    // In version 2, a group with processes cannot pass the controller on, so the new groups are its siblings.
+    const parent = isFirstVersion(home) ? home : (above ?? home)
+    const quota = new KernelQuota(home)
+    try {
+      for (const pid of pids) quota.#limit(pid, cores, parent)
+      return quota
+    } catch {
+      quota[Symbol.dispose]()
+      return null
+    }
+  }
+
+  /** The share of the periods in which a process has used up its time. */
+  stoppedShare(pid: number): number {
+    const { periods = 0, throttledPeriods = 0 } = throttlingIn(this.#groups.get(pid) ?? '') ?? {}
+    return throttledPeriods / Math.max(1, periods)
+  }
+
+  [Symbol.dispose](): void {
+    for (const [pid, group] of this.#groups) {
+      unlessEnded(() => write(this.#home, 'cgroup.procs', pid))
+      unlessEnded(() => rmdirSync(group))
+    }
+  }
+
+  #limit(pid: number, cores: number, parent: string): void {
+    const group = mkdtempSync(join(parent, 'zktune-'))
+    this.#groups.set(pid, group)
+    const periodUs = 1_000 * QUOTA_PERIOD_MS
+    const quotaUs = Math.round(cores * periodUs)
+    if (isFirstVersion(group)) {
+      write(group, 'cpu.cfs_period_us', periodUs)
+      write(group, 'cpu.cfs_quota_us', quotaUs)
+    } else write(group, 'cpu.max', `${quotaUs} ${periodUs}`)
+    write(group, 'cgroup.procs', pid)
+    // The compilers of a JVM rest in production. Only version 1 can move single threads.
+    for (const id of isFirstVersion(group) ? readdirSync(`/proc/${pid}/task`) : []) {
+      const name = unlessEnded(() => readFileSync(`/proc/${pid}/task/${id}/comm`, 'latin1'))
+      if (COMPILER_THREAD.test(name ?? '')) unlessEnded(() => write(this.#home, 'tasks', id))
+    }
+  }
+}
+
+function isFirstVersion(group: string): boolean {
+  return existsSync(join(group, 'tasks'))
+}
+
+/** It never creates a file, so a folder that is no control group fails. */
+function write(group: string, file: string, value: string | number): void {
+  writeFileSync(join(group, file), String(value), { flag: 'r+' })
+}
