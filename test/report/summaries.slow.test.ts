@@ -191,43 +191,35 @@ describe('a recommendation', () => {
     return join(folderWith({ 'production.json': JSON.stringify(record) }), 'production.json')
   }
 
-  test('with --from shows the own values of production as those of your servers', async () => {
+  test('with --from never shows a latency of the test servers as that of your servers', async () => {
     const seen = new Set<string>()
     await fc.assert(
       fc.asyncProperty(SCENES, PRODUCTIONS, async ({ budget, accept, factors, diesIn, ...rest }, { kind, writeMs }) => {
         const run = await racing(OWN, { ...APACHE, budget, accept, from: [productionWith(kind, writeMs)] })
         const scene = { ...rest, effects: effectsOf(factors), inServerUs: TEST_SERVERS_US }
         const { json, screen, page, headline, recommendation } = await agreed(run, scene, diesIn)
-        // The readings add the times of the other stages.
-        const isOfProduction = (ms: number): boolean => ms >= writeMs && ms < writeMs + 3
-
         const write = json.outlook?.figures.find(({ metric }) => metric === 'write.inServer')
         if (write !== undefined) {
-          const todayMs = (write.today ?? 0) / 1_000
-          // A record has no stages to which the trials of a remedy could apply, so the test servers then give both values.
-          const isOwn = write.sources.today === 'production'
-          seen.add(isOwn ? kind : `test servers beside a ${kind}`)
-          expect(isOfProduction(todayMs), `${todayMs} ms`).toBe(isOwn)
-          if (isOwn) expect(write.sources.recommended).not.toBe('test-servers')
+          seen.add(kind)
+          expect(write.sources.today).toBe('test-servers')
+          // The readings add the times of the other stages.
+          expect((write.today ?? 0) / 1_000).toBeGreaterThan(writeMs + 3)
           const today = valueText(write.metric, write.today ?? 0)
           const table = markdownText(outlookTable(json.outlook ?? NO_OUTLOOK, 'all', recommendation, ['your servers']))
-          expect(table.includes(`| write latency | ${today} |`)).toBe(isOwn)
+          expect(table).not.toContain('write latency')
           expect(page).toContain(`| write latency | ${today} |`)
           for (const [, shown] of screen.matchAll(/write latency (\S+ ms) (?!instead)/g)) expect(shown).toBe(today)
           const [, before, label] = /write latency \S+(?: ms)? instead of (\S+ ms)([^.]*)/.exec(headline) ?? []
-          if (before !== undefined)
-            expect([before, label]).toEqual([today, expect.stringContaining(isOwn ? 'your servers' : 'test servers')])
+          if (before !== undefined) expect([before, label]).toEqual([today, expect.stringContaining('test servers')])
         }
         expect(page).not.toMatch(/Your servers\W[^\n]*instead of[^\n.]*(\.\d+ ms)? on the test servers/)
-        for (const { state, sources, beforeMs, promisedMs, request } of json.remedies ?? []) {
+        for (const { savedMs } of json.remedies ?? []) {
           seen.add('remedy')
-          if (state === 'no-gain') expect(sources.recommended).toBe('test-servers')
-          if (promisedMs !== null) expect(sources.recommended).toBe(kind === 'record' ? 'test-servers' : 'calculated')
-          if (sources.today === 'production' && request === 'write') expect(isOfProduction(beforeMs)).toBe(true)
+          expect(savedMs ?? 0).toBeLessThan(writeMs + 3)
         }
       }),
       { numRuns: 12 },
     )
-    expect([...seen].sort()).toEqual(['readings', 'record', 'remedy', 'test servers beside a record'])
+    expect([...seen].sort()).toEqual(['readings', 'record', 'remedy'])
   })
 })

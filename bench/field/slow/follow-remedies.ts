@@ -1,4 +1,4 @@
-/** Follows the first remedy of `recommend`, and compares the result with its promise and with the scripted remedy. */
+/** Follows the first remedy of `recommend`, and compares the result with the scripted remedy. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Case, Outcome } from '../case.ts'
@@ -19,20 +19,17 @@ interface Remedy {
   readonly name: string
   readonly state: string
   readonly request: string
-  readonly promisedMs: number | null
 }
 
 interface Step extends Times {
   readonly name: string
-  /** The kind of request that the prediction is for. */
+  /** The kind of request that the remedy is for. */
   readonly request: string
   /** Its mean in the counters of the servers. */
   readonly countedMs: number
-  readonly promisedMs: number | null
 }
 
 const SAVING_SHARE_MIN = 0.8
-const TOLERANCE = { share: 0.3, ms: 1 }
 /** It eases a slow disk, so the program tries it on that disk, apart from the others. */
 const FLUSH_DELAY = 'group-commit'
 /** These causes get only advice. */
@@ -52,15 +49,11 @@ export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promi
   await using slow = await SlowSite.start(ensemble, place)
   const folder = join(place.folder, 'before')
   const steps: Step[] = []
-  const measure = async ({
-    name,
-    request = 'write',
-    promisedMs = null,
-  }: Pick<Remedy, 'name'> & Partial<Remedy>): Promise<Step> => {
+  const measure = async ({ name, request = 'write' }: Pick<Remedy, 'name'> & Partial<Remedy>): Promise<Step> => {
     const own = join(place.folder, name)
     const times = await slow.measure(own)
     const countedMs = countedMeanMs(join(own, 'readings'), request === 'read' ? 'read' : 'update')
-    const step = { ...times, name, request, promisedMs, countedMs }
+    const step = { ...times, name, request, countedMs }
     steps.push(step)
     return step
   }
@@ -99,8 +92,6 @@ export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promi
       checks.push(savingOf(await follow(delay)) > 0)
       await slow.change({}, filesIn(join(folder, 'conf')))
     }
-    // The promise of a second remedy is only shown.
-    const promising = steps.length + 1
     let last = before
     for (const remedy of remedies.filter(({ name }) => name !== FLUSH_DELAY).slice(0, ensemble.remedies.length))
       last = await follow(remedy)
@@ -109,11 +100,7 @@ export async function followRemedies(ensemble: SlowEnsemble, place: Case): Promi
     lines.push(
       `The advice gives ${Math.round((100 * savingOf(last)) / scripted)} % of the scripted saving in ${figure}.`,
     )
-    checks.push(
-      scripted > 0,
-      savingOf(last) >= SAVING_SHARE_MIN * scripted,
-      steps.slice(0, promising).every(isPromiseKept),
-    )
+    checks.push(scripted > 0, savingOf(last) >= SAVING_SHARE_MIN * scripted)
   }
   return { text: `${lines.join('\n')}\n\n${stepTable(steps)}`, isPassed: !checks.includes(false) }
 }
@@ -133,16 +120,12 @@ function filesIn(folder: string): Files {
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]))
 }
 
-function isPromiseKept({ promisedMs, countedMs }: Step): boolean {
-  return promisedMs === null || Math.abs(promisedMs - countedMs) <= Math.max(TOLERANCE.ms, TOLERANCE.share * countedMs)
-}
-
 function stepTable(steps: readonly Step[]): string {
   return tableText(
-    ['', 'mean job', 'p99 of jobs', 'write in the program', 'in mntr', 'predicted', 'for a'],
-    steps.map(({ name, job, write, request, countedMs, promisedMs }) => [
+    ['', 'mean job', 'p99 of jobs', 'write in the program', 'in mntr', 'for a'],
+    steps.map(({ name, job, write, request, countedMs }) => [
       name,
-      ...[job.meanMs, job.p99Ms, write.meanMs, countedMs, promisedMs].map((ms) => figureText(ms, 'ms')),
+      ...[job.meanMs, job.p99Ms, write.meanMs, countedMs].map((ms) => figureText(ms, 'ms')),
       request,
     ]),
   )

@@ -41,7 +41,7 @@ const RULES_OF_SIZES: Readonly<Partial<Record<SizedKey, string>>> = {
   size: 'too-few-voters',
 }
 
-/** The cures that are written without a question, also if every size is enough. */
+/** zktune writes these cures without `--accept`, even if every size is enough. */
 const CURED: readonly {
   readonly name: string
   readonly rule: RuleId
@@ -108,7 +108,7 @@ export function sizeProblems(sizing: Sizing, view: ServerView | null): readonly 
   return [...ofSizes, ...ofCures]
 }
 
-/** The rules for whose problems zktune makes this change. The user must ignore all of them to prevent it. */
+/** This change fixes the problems of these rules. The user must ignore all of them to prevent it. */
 export function rulesOfChange({ key }: ValueChange, today: Provision): readonly string[] {
   if (key === LOG_SYNC_KEY && canPassOnGap(today)) return [NO_LOG_GAP.name]
   const cured = CURED.findLast((each) => each.key === key)?.rule

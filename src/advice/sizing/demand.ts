@@ -78,7 +78,8 @@ function stateOf(facts: Facts, provision: Provision, servers: number): Required<
   const tree = treeIn(facts)
   const watches = (facts.watches?.value ?? 0) / servers
   return {
-    ...(tree ?? { znodes: 0, dataBytes: 0 }),
+    znodes: tree?.znodes ?? 0,
+    dataBytes: tree?.dataBytes ?? 0,
     meanPathBytes: meanPathBytes(facts) ?? 0,
     ephemerals: facts.ephemerals?.value ?? 0,
     acls: facts.acls?.value ?? 0,
@@ -200,21 +201,22 @@ export function diskDemand(facts: Facts, provision: Provision): DiskDemand {
   const snapshotBytes = snapshotBytesIn(facts, provision)
   const written = writtenDataIn(facts)
   const settings = {
-    ...snapshotLimitsIn(provision),
     snapRetainCount: Math.max(
       defaultNumber('autopurge.snapRetainCount'),
       settingIn(provision, 'autopurge.snapRetainCount'),
     ),
     purgeIntervalMs: Math.max(0, settingIn(provision, 'autopurge.purgeInterval')) * HOUR_MS,
+    ...snapshotLimitsIn(provision),
   }
   // The hours between two purges can be the busiest ones, but they have at most the writes of a day.
   const mean = written.transactionsPerSecond
   const most = Math.min(facts.writesPerSecond?.value ?? 0, (mean * DAY_MS) / (settings.purgeIntervalMs || DAY_MS))
-  const busiest = { ...written, transactionsPerSecond: Math.max(mean, most) }
-  const all = diskUse({ ...busiest, snapshotBytes }, settings)
-  const logsBytes = diskUse({ ...busiest, snapshotBytes: 0 }, settings).spaceBytes ?? 0
+  const useAt = (transactionsPerSecond: number, bytes: number): ReturnType<typeof diskUse> =>
+    diskUse({ transactionsPerSecond, transactionBytes: written.transactionBytes, snapshotBytes: bytes }, settings)
+  const all = useAt(Math.max(mean, most), snapshotBytes)
+  const logsBytes = useAt(Math.max(mean, most), 0).spaceBytes ?? 0
   const kept = all.spaceBytes === null ? null : { snapshotsBytes: all.spaceBytes - logsBytes, logsBytes }
-  return { snapshotBytes, dailyBytes: diskUse({ ...written, snapshotBytes }, settings).writtenBytesPerDay, kept }
+  return { snapshotBytes, dailyBytes: useAt(mean, snapshotBytes).writtenBytesPerDay, kept }
 }
 
 export function writtenDataIn(facts: Facts): Pick<WrittenData, 'transactionsPerSecond' | 'transactionBytes'> {

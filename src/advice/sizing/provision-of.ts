@@ -80,7 +80,8 @@ export function provisionOf(
     highest: highestOf(deployment),
     ownKeys: deployment === null ? [] : SIZED_SETTINGS.filter((key) => isOwn(view, key)),
     hasFiles: deployment !== null,
-    isMemoryLimit: limitBytes !== null,
+    // Without a container or a unit, these bytes are the memory of the machine.
+    isMemoryLimit: limitBytes !== null && (view.files.container ?? view.files.unit) !== undefined,
     heapShare,
     hasLogVolume,
     usesZgc: collector?.kind === 'known' ? collector.name === 'Z' : production.collector?.value === 'ZGC',

@@ -35,8 +35,6 @@ export interface TrialServers extends AsyncDisposable {
   renew(): Promise<void>
   /** Why trials could not reuse their servers, as sentences. */
   readonly problems: Iterable<string>
-  /** Starts the servers of a measurement that is no trial. Absent: it starts its own. */
-  readonly opens?: TrialOptions['opens']
 }
 
 const nothing = (): Promise<void> => Promise.resolve()
@@ -78,7 +76,6 @@ export function openTrialServers(
       jvms.run(set, plan, { ...options, ...(next && { next }) }, tryOnce),
     renew: () => jvms.renew(),
     problems: jvms.problems,
-    opens: jvms.open,
     [Symbol.asyncDispose]: () => jvms[Symbol.asyncDispose](),
   }
 }

@@ -46,7 +46,7 @@ export class WarmJvms implements AsyncDisposable {
     this.#onProblem = onProblem
   }
 
-  /** For `RunBenchOptions.opens`, in the first set. @throws ZktuneError see `startEnsemble` */
+  /** Opens an ensemble in the first set. @throws ZktuneError see `startEnsemble` */
   readonly open = (plan: RunPlan, options: OpenOptions): Promise<Ensemble> => this.#open(0, plan, options)
 
   /**

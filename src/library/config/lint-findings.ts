@@ -68,6 +68,9 @@ export function findingsIn(
   return allFindingsIn(deployment, release, ignored).filter(({ severity }) => severity !== 'info')
 }
 
+/** `recommend` asks several times about the same files. */
+const linted = new WeakMap<Deployment['servers'], Map<string, readonly TypedFinding[]>>()
+
 /** The same with information. */
 export function allFindingsIn(
   { servers, texts }: Deployment,
@@ -76,9 +79,10 @@ export function allFindingsIn(
 ): readonly TypedFinding[] {
   // Only `lint` refuses a comment with an unknown rule.
   const isKept = gather([], () => unlessIgnored(servers, new UserFiles(texts?.reveal()), ignored)) ?? (() => true)
-  return lintConclusions(servers, release)
-    .findings.filter((finding) => isKept(finding))
-    .sort(byHarm)
+  const byRelease = linted.get(servers) ?? new Map<string, readonly TypedFinding[]>()
+  const findings = byRelease.get(JSON.stringify(release)) ?? lintConclusions(servers, release).findings
+  linted.set(servers, byRelease.set(JSON.stringify(release), findings))
+  return findings.filter((finding) => isKept(finding)).sort(byHarm)
 }
 
 /** `findingsIn` for a release that no input names. A finding is known only if all supported releases share it. */

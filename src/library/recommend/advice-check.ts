@@ -20,7 +20,6 @@ import { answerFacts } from '../../tools/production/answer-facts.ts'
 import { countIn, readingOf } from '../../tools/production/reading.ts'
 import { transactions } from '../../tools/production/span-counts.ts'
 import { sinceStart } from '../../tools/production/span.ts'
-import { isInServer } from '../../tools/recommend/trials/metric-effect.ts'
 import { outcomesOf, type AdviceCheck, type Observation } from '../../tools/recommend/decision/outlook/outcome.ts'
 import { isDeadLine } from '../../tools/recommend/facts/proposed-fix.ts'
 import type { Caller } from '../call/caller.ts'
@@ -32,8 +31,6 @@ import { readServers, refuseSilence } from '../plan/read-servers.ts'
 /** The first snapshots are those of the start, in a cold JVM. */
 const TIMED_SNAPSHOTS_MIN = 4
 const ELECTION_SHARE_MAX = 0.1
-/** In a shorter time, the queries themselves raise the mean latency. */
-const LATENCY_OVER_MS = 10_000
 const NO_ANSWER: Omit<RunningServer, 'name'> = {
   conf: new Map(),
   members: [],
@@ -58,11 +55,9 @@ export async function checkAdvice(
     command: 'inspect',
   })
   const connect = connectStringOf(inputs)
-  const { predictions, remedies } = result
-  const hasLatency = predictions.some(({ metric }) => isInServer(metric))
+  const { predictions } = result
   const cluster = isClusterAddress(connect) ? await configurationAt(connect, caller) : null
-  const reading = { allowsGaps: true, ...(hasLatency && { overMs: LATENCY_OVER_MS }) }
-  const { running, gaps } = await readServers(connect, access, caller, reading)
+  const { running, gaps } = await readServers(connect, access, caller, { allowsGaps: true })
   if (running.reports.length > 0) refuseSilence(running.reports, connect)
   for (const note of gapNotes([...gaps, ...(cluster?.gaps ?? [])].filter(({ part }) => part !== 'zones')))
     caller.progress.note(note)
@@ -88,7 +83,6 @@ export async function checkAdvice(
   const observation = {
     ...storageOf(answers, reported),
     facts,
-    recent: answerFacts(answers, null),
     counts: countsOf(answers),
     isRolledOut: verdict !== 'missing',
   }
@@ -96,7 +90,7 @@ export async function checkAdvice(
     verdict,
     servers: { checked, total, withAdminServer: reported.filter(({ properties }) => properties !== null).length },
     settings,
-    outcomes: outcomesOf({ predictions, remedies, production, provision: sizing?.recommended ?? null }, observation),
+    outcomes: outcomesOf({ predictions, production, provision: sizing?.recommended ?? null }, observation),
     changes: factChanges(production, facts),
   }
 }

@@ -8,7 +8,7 @@ import { setsCores } from './known-cores.ts'
 import { splitProfiles } from './profile-plan.ts'
 
 /** In a settings file or a variable, these describe test servers and not production. */
-const ONLY_TYPED = ['heap', 'servers', 'sessions', 'engine', 'profile', 'set']
+const ONLY_TYPED = ['heap', 'servers', 'sessions', 'engine', 'profile', 'set', 'workload']
 const OF_PRODUCTION = [
   'config',
   'zookeeperVersion',
@@ -49,7 +49,6 @@ export function calculationFlags(given: RecommendFlags, caller: Caller): Recomme
       connect: `Use --from ${given.connect}.`,
       pin: edit,
       set: edit,
-      workload: 'State the load with --average-writes and --tree, or remove --quick to measure that workload.',
     }
     const mend = mends[name] ?? 'Remove it, or remove --quick.'
     refuse(`--${dashed(name)}`, 'this flag is for a measurement, and --quick only calculates', mend)

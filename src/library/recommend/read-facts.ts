@@ -53,6 +53,7 @@ import { mayCost } from '../../advice/lint/checks-costs.ts'
 import { releaseOf34 } from '../config/calculated-release.ts'
 import { provisionOf, serverCountIn, type StatedSizes } from '../../advice/sizing/provision-of.ts'
 import { limitsLogSize } from '../../config/catalogue/known-since.ts'
+import { withWorkloadFacts } from './workload-facts.ts'
 
 /** It changes no file and no server. @throws ZktuneError or InvalidInput */
 export async function readFacts(request: RecommendRequest, caller: Caller): Promise<RecommendFacts> {
@@ -62,11 +63,13 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
     config === undefined ? null : await interruptibly(() => withSavedPodFacts(readDeployment(config)), caller.signal)
   const stated = statedIn(request, files)
   const ignored = ignoredRules(flags.ignore, caller)
-  const { production, read } = await observe(
+  const { production: observed, read } = await observe(
     request,
     { files, serverCount: stated.voters ?? serverCountIn(files) },
     caller,
   )
+  const production =
+    method === 'quick' && flags.workload !== undefined ? withWorkloadFacts(observed, flags.workload, caller) : observed
   const incidents = await incidentsIn(read, files, caller)
   for (const name of method === 'quick' ? splitProfiles(flags).hardware : [])
     caller.progress.note(`--quick uses only the cores of profile ${name}. State the memory of a server with --memory.`)

@@ -6,7 +6,6 @@ import { readDeployment } from '../../files/server-files.ts'
 import { judge } from '../../advice/judgement/judge.ts'
 import type { JudgedProblem } from '../../advice/judgement/problem.ts'
 import { HEAP_KEY, withValues } from '../../advice/sizing/provision.ts'
-import { isDanger } from '../../advice/lint/harm.ts'
 import type { LintFinding } from '../../advice/lint/lint-rule.ts'
 import type { Document } from '../../report/document/document.ts'
 import { htmlText } from '../../report/document/html.ts'
@@ -61,12 +60,7 @@ export function preparedResult(
   >,
 ) {
   const changed = changedDeployment(decided, facts)
-  const findings =
-    changed === null
-      ? []
-      : findingsIn(changed.after, releaseIn(decided), facts.ignored).filter(
-          (finding) => !questionsOwnChange(finding, decided),
-        )
+  const findings = changed === null ? [] : findingsIn(changed.after, releaseIn(decided), facts.ignored)
   const written = withWrittenSizes(decided, changed, facts)
   const left = problemsLeft(written, changed, changed === null ? facts.findings : findings, facts)
   const problems = trackedProblems(decided.problems, left, decided.proposals)
@@ -161,12 +155,4 @@ function configIn(folder: string, { before, after, files: [main] }: RecommendedD
   const read = gather([], () => readDeployment(copy))
   const isSame = read !== null && unlistedDifferences(after.servers, read.servers, []).length === 0
   return isSame ? copy : join(folder, 'zoo.cfg')
-}
-
-/** Lint knows neither the tree nor the trials, so its fix for such a finding would undo the change. A danger still shows. */
-function questionsOwnChange(finding: LintFinding, decided: Recommendation): boolean {
-  const isOwn = listedChanges(decided).some(
-    ({ key, to, source }) => key === finding.key && to !== null && !['pin', 'fix', 'lint', 'target'].includes(source),
-  )
-  return isOwn && finding.severity !== 'error' && !isDanger(finding)
 }

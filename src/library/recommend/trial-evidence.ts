@@ -193,7 +193,6 @@ async function search(
         if (!isReplayed && noteOthers(crowdingOf(record))) progress.note(BESIDE_PROGRAMS)
       },
       onProgress: (request, step) => shown.onProgress(request, step),
-      onFinalMeasurement: (step) => shown.onFinalMeasurement(step),
       onCalibration: (step) => shown.onCalibration(step),
       onPricing: (step) => shown.onPricing(step),
       onLeftBehind: (error) => progress.note(error.message),

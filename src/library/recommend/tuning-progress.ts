@@ -74,7 +74,6 @@ export class TuningProgress {
   #replayed = 0
   /** The trials of today's servers before that of the start. */
   #beforeSearch = 0
-  #isOver = false
   /** The configuration of the first trial of the search. */
   #start: Configuration | null = null
 
@@ -215,19 +214,13 @@ export class TuningProgress {
     return `, about ${estimateText(leftMs)} left`
   }
 
-  /** After the search: measurements that are not trials. */
+  /** For measurements that are not trials. */
   onPricing(step: PricingStep): void {
     for (const note of pricingNotes(step)) this.#progress.note(note)
   }
 
   onCalibration(step: BenchProgress): void {
     if (this.#progress.isInteractive) this.#progress.show({ ...step, phase: `calibration: ${step.phase}` })
-  }
-
-  onFinalMeasurement(step: BenchProgress): void {
-    if (!this.#isOver) this.#progress.note('Measuring the limits of the result.')
-    this.#isOver = true
-    if (this.#progress.isInteractive) this.#progress.show(step)
   }
 
   /** The settings that differ from the start. A known change and an alternative have names of their own. */

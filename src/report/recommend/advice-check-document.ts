@@ -5,10 +5,8 @@ import type { Arrival } from '../../advice/explain/arrival.ts'
 import { FACT_KINDS } from '../../config/production/fact-kinds.ts'
 import type { FactName } from '../../config/production/production.ts'
 import { metricText, metricWords } from '../../harness/measure/result/metric.ts'
-import { isInServer } from '../../tools/recommend/trials/metric-effect.ts'
 import type { AdviceCheck, Lack, Outcome } from '../../tools/recommend/decision/outlook/outcome.ts'
 import { sizeName, sizeValue } from '../../advice/judgement/sizes/size-text.ts'
-import { msText } from '../config/latency/stage-text.ts'
 import { factText } from '../config/production-document.ts'
 import { group, paragraph, right, table, type Document } from '../document/document.ts'
 import { marked, type Text } from '../document/text.ts'
@@ -36,11 +34,6 @@ const LACKS: Readonly<Record<Lack, string>> = {
   'gc-log': 'Add --from with a GC log or a Prometheus history that begins after the rollout.',
   clients: 'Only clients or a test can measure that.',
   counter: 'The servers do not report that.',
-  requests:
-    'The servers have counted no such request. Check again under load; this needs mntr from ZooKeeper 3.6 or later.',
-  'same-load':
-    'The prediction is for another request rate. Check again under the load that the recommendation was made for.',
-  step: 'The latency is higher than predicted, and zktune cannot see whether you have taken that step.',
 }
 const DEMAND: readonly FactName[] = [
   'znodes',
@@ -124,24 +117,18 @@ function valueText(key: string, value: string | null): string {
 
 function outcomesBlock({ outcomes }: AdviceCheck): Document {
   if (outcomes.length === 0) return paragraph('The recommendation has no predictions to check.')
-  const rows = outcomes.map(({ metric, unit, promised, expected, observed, verdict, remedy }) => [
-    wordsOf(metric, remedy),
-    ...[promised, expected, observed].map((value) => (value === null ? '-' : figureText(metric, value, unit))),
+  const rows = outcomes.map(({ metric, unit, promised, expected, observed, verdict }) => [
+    metricWords(metric),
+    ...[promised, expected, observed].map((value) =>
+      value === null ? '-' : metricText(value, unit === 'per-second' ? 'ops/s' : unit),
+    ),
     OUTCOMES[verdict],
   ])
   const reasons = Object.entries(LACKS).map(([lack, sentence]) => {
-    const names = outcomes.flatMap(({ metric, lacks, remedy }) => (lacks === lack ? wordsOf(metric, remedy) : []))
+    const names = outcomes.flatMap(({ metric, lacks }) => (lacks === lack ? metricWords(metric) : []))
     return names.length === 0 ? null : paragraph(`No verdict on ${names.join(', ')}. ${sentence}`)
   })
   return group(table(['', ...right('predicted', 'at this load', 'observed'), ''], rows), ...reasons)
-}
-
-function figureText(metric: string, value: number, unit: Outcome['unit']): string {
-  return isInServer(metric) ? msText(value / 1_000) : metricText(value, unit === 'per-second' ? 'ops/s' : unit)
-}
-
-function wordsOf(metric: string, remedy: string | undefined): string {
-  return `${metricWords(metric)}${remedy === undefined ? '' : ` after ${remedy}`}`
 }
 
 function recordBlock({ changes }: AdviceCheck): Document {

@@ -1,11 +1,10 @@
-/** The evidence of a recommendation: the effect of each change, the search, and the saturation point. */
-import { changeText, counted, grouped, latencyText, percent, rateText } from '../../base/text/numbers.ts'
+/** The evidence of a recommendation: the effect of each change, and the search. */
+import { changeText, counted, grouped } from '../../base/text/numbers.ts'
 import { metricName, metricUnit, metricWords, type MetricUnit } from '../../harness/measure/result/metric.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
 import { madeSettings, searchTrialsOf } from '../../tools/recommend/race/race-result.ts'
 import { pairsFor, type FigureEffect, type RaceRow } from '../../tools/recommend/race/row.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
-import type { SaturationSweep } from '../../tools/recommend/trials/capacity.ts'
 import { configurationWith } from '../../tools/recommend/trials/configured-plan.ts'
 import { valueText } from '../../tools/recommend/trials/metric-effect.ts'
 import type { LoggedTrial } from '../../tools/recommend/trials/trial-log.ts'
@@ -14,21 +13,11 @@ import { plot } from '../document/chart.ts'
 import { chart, right, table, type Document } from '../document/document.ts'
 import { trialName } from '../../tools/recommend/trials/trial-name.ts'
 
-/** More requests in flight cost some throughput, but not as much as this. */
-const NOISY_SHARE = 0.5
-const NOISY =
-  'The measurements at different concurrencies vary too much to show where the throughput saturates. Measure on an idle machine.'
-
 const SIDES = {
   start: { look: 'baseline', name: 'starting configuration' },
   recommended: { look: 'series-1', name: 'recommended configuration' },
   other: { look: 'series-2', name: 'other candidates' },
 } as const
-
-/** Only for a wide search. */
-export function searchCharts(recommendation: MeasuredRecommendation): Document {
-  return recommendation.race.importance === null ? null : [searchChart(recommendation), importanceChart(recommendation)]
-}
 
 /** A confirmed gain with its interval, and a dot for each pair. @param finding the gain in words */
 export function pairsChart({ candidate, pairs }: RaceRow, gain: FigureEffect, finding: string): Document {
@@ -69,7 +58,9 @@ const AXIS_UNITS: Record<MetricUnit, { readonly label: string; readonly divisor:
   'ops/s': { label: ' (ops/s)', divisor: 1 },
 }
 
-function searchChart({ race, objective }: MeasuredRecommendation): Document {
+/** Only for a wide search. */
+export function searchChart({ race, objective }: MeasuredRecommendation): Document {
+  if (!race.hasWideSearch) return null
   const records = searchTrialsOf(race)
   const name = metricName(objective.metric)
   const isRate = objective.metric.figure === 'opsPerSecond'
@@ -109,62 +100,5 @@ function searchChart({ race, objective }: MeasuredRecommendation): Document {
       { x: ['Trial', x], y: [isRate ? 'Throughput (ops/s)' : `${words}${shown.label}`, y] },
       lines,
     ),
-  })
-}
-
-/** Only for changes with a confirmed gain: the model can also see influence in settings whose measured effect is none. */
-function importanceChart({ race }: MeasuredRecommendation): Document {
-  const shares = (race.importance ?? []).filter(({ key }) => key in madeSettings(race))
-  const [first] = shares
-  if (first === undefined) return null
-  const axis = linearAxis(100 * first.share, (value) => `${value} %`)
-  const rows = shares.map(({ key, share }) => ({
-    name: key,
-    result: percent(share, 2),
-    look: 'series-1',
-    value: 100 * share,
-  }))
-  return chart({
-    finding: `The change of ${first.key} has the largest influence`,
-    how: 'One bar for each change.',
-    note: 'Share of the variation between all trials that each change explains alone, as predicted by the model of the search.',
-    drawing: { kind: 'rows', name: 'importance', axis, axisTitle: 'Share of the variation', rows },
-  })
-}
-
-/** Throughput against concurrency. @param isLocal servers and clients shared one machine */
-export function saturationChart({ points, knee: at }: SaturationSweep, isLocal: boolean): Document {
-  const highest = Math.max(...points.map(({ opsPerSecond }) => opsPerSecond))
-  const isNoisy = points.some(
-    (each) => at !== null && each.concurrency > at.concurrency && each.opsPerSecond < NOISY_SHARE * highest,
-  )
-  const found =
-    at === null
-      ? `In single short measurements, the most requests in flight gave the highest throughput.`
-      : `The throughput saturates at ${grouped(at.concurrency)} requests in flight. More requests in flight raise the latency, and the throughput by less than 5 %.`
-  const p99Text = (ms: number | null): string => (ms === null ? '-' : latencyText(1_000 * ms))
-  const drawn = points.map(({ concurrency: x, opsPerSecond: y, p99Ms }) => {
-    return { x, y, text: `${grouped(x)} in flight: ${rateText(y)}, p99 ${p99Text(p99Ms)}` }
-  })
-  const axes = {
-    x: ['Requests in flight', linearAxis(Math.max(...drawn.map(({ x }) => x)), grouped)],
-    y: ['Throughput (ops/s)', linearAxis(highest, grouped)],
-  } as const
-  const markers =
-    at === null || isNoisy ? [] : [{ text: `saturated at ${grouped(at.concurrency)}`, at: at.concurrency }]
-  return chart({
-    finding: isNoisy ? NOISY : found,
-    how: 'Throughput against requests in flight.',
-    note: `One short measurement each${isLocal ? ', with servers and clients on one machine' : ''}. Compare them only with each other.`,
-    // Shares, because a single short measurement gives another absolute figure than the median of the trials.
-    numbers: table(
-      right('requests in flight', 'share of the highest throughput', 'p99'),
-      points.map(({ concurrency, opsPerSecond, p99Ms }) => [
-        grouped(concurrency),
-        percent(opsPerSecond / highest, 2),
-        p99Text(p99Ms),
-      ]),
-    ),
-    drawing: plot('capacity', axes, [{ look: 'series-1', points: drawn }], { markers }),
   })
 }

@@ -1,14 +1,13 @@
 import { commandLine } from '../../base/text/command-line.ts'
-import { changeText, counted } from '../../base/text/numbers.ts'
+import { counted } from '../../base/text/numbers.ts'
 import { releaseOfVersion } from '../../config/catalogue/release.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
 import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import { securityRisks } from '../../advice/lint/security/security-risks.ts'
 import { ON_APACHE, workloadFlags } from '../../plan/profiles/command-flags.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
-import type { Measured, SecurityPrice } from '../../tools/recommend/trials/final-measurements.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
-import { commands, type Document, list, paragraph, right, table } from '../document/document.ts'
+import { commands, type Document, list, paragraph } from '../document/document.ts'
 import { code, strong } from '../document/text.ts'
 
 const SHOWN_MAX = 3
@@ -46,28 +45,6 @@ export function securitySection(
     cost === null
       ? null
       : [paragraph('To measure the cost of TLS with intervals, with default settings:'), commands(cost)],
-  ]
-}
-
-const PROTECTIONS: Readonly<Record<SecurityPrice['protection'], string>> = {
-  clients: 'TLS for clients, with certificates',
-  servers: 'TLS between servers',
-}
-
-export function securityPrices(security: Measured<readonly SecurityPrice[]> | null): Document {
-  if (security === null) return null
-  if (security.kind === 'not-measured') return paragraph(`The cost of TLS was not measured: ${security.why}.`)
-  const change = (ratio: number | null): string => (ratio === null ? '-' : changeText(ratio))
-  const rows = security.value.map(({ protection, throughputRatio, cpuRatio }) => [
-    PROTECTIONS[protection],
-    change(throughputRatio),
-    change(cpuRatio),
-  ])
-  return [
-    paragraph(
-      'Cost of TLS with the recommended settings on this machine, one measurement each, so small differences are noise:',
-    ),
-    table(['protection', ...right('throughput', 'server CPU per operation')], rows),
   ]
 }
 

@@ -18,18 +18,13 @@ export function serversOf({ today, recommended }: ValueSources): ServerGroup {
 }
 
 /** Follows a clause such as "a write takes 3 instead of 12 ms". */
-export function sourceSuffix({ today, recommended }: ValueSources): string {
-  return today === 'production' ? trialSuffix(recommended) : valueSuffix(recommended)
+export function sourceSuffix({ recommended }: ValueSources): string {
+  return valueSuffix(recommended)
 }
 
 /** Follows a single value. */
 export function valueSuffix(source: ValueSource): string {
   return AFTER_VALUES[source]
-}
-
-/** Follows a value that rests on trials. It is calculated if their ratio has scaled a value of production. */
-export function trialSuffix(source: ValueSource): string {
-  return source === 'calculated' ? ' (estimated for your servers from the trials)' : valueSuffix(source)
 }
 
 /** A remark in a table row; empty unless the recommended value is calculated. */

@@ -7,7 +7,6 @@ import { afterEach, beforeEach, expect, vi } from 'vitest'
 
 import * as asking from '../../../src/harness/ensemble/four-letter-word.ts'
 import * as realTrials from '../../../src/tools/recommend/trials/ensemble-trials.ts'
-import * as measurements from '../../../src/tools/recommend/trials/final-measurements.ts'
 import type {
   QuickRecommendation,
   RecommendDocument,
@@ -51,8 +50,6 @@ export function useInstantTrials(): void {
     vi.spyOn(realTrials, 'ensembleTrials').mockReturnValue(() =>
       Promise.resolve({ outcome, startedAt: new Date().toISOString(), tookMs: 1_000 }),
     )
-    const none = { kind: 'not-measured', why: 'it is a test' } as const
-    vi.spyOn(measurements, 'runFinalMeasurements').mockResolvedValue({ recovery: none, losses: none, knee: none })
   })
   afterEach(() => void vi.restoreAllMocks())
 }

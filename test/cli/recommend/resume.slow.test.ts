@@ -16,7 +16,6 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import * as assets from '../../../src/library/call/page-assets.ts'
 import * as realTrials from '../../../src/tools/recommend/trials/ensemble-trials.ts'
 import * as rehearsal from '../../../src/tools/recommend/run/rehearse-recommendation.ts'
-import * as measurements from '../../../src/tools/recommend/trials/final-measurements.ts'
 import type { RecommendDocument } from '../../../src/report/recommend/published/published-result.ts'
 import { readRecord } from '../../../src/tools/recommend/trials/trial-log.ts'
 import { zktuneInFull as zktune } from '../zktune.ts'
@@ -82,8 +81,6 @@ async function resumed(...words: string[]) {
   const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 1_000 }, steady: true } as const
   const run = vi.fn(() => Promise.resolve({ outcome, startedAt: new Date().toISOString(), tookMs: 1_000 }))
   vi.spyOn(realTrials, 'ensembleTrials').mockReturnValue(run)
-  const none = { kind: 'not-measured', why: 'it is a test' } as const
-  vi.spyOn(measurements, 'runFinalMeasurements').mockResolvedValue({ recovery: none, losses: none, knee: none })
   vi.spyOn(rehearsal, 'rehearseRecommendation').mockImplementation((found) => Promise.resolve(found))
   const { code, stdout, stderr } = await zktune('recommend', '--resume', join(folder, 'adv'), ...words)
   expect(code, stderr).toBe(0)
@@ -233,9 +230,9 @@ test.each([
 
 test('names the line of a damaged measurement', async () => {
   await resumed()
-  const knee = { kind: 'measurement', name: 'knee', outcome: { kind: 'measured', value: 5 } }
+  const damaged = { kind: 'measurement', name: 'calibration', outcome: { kind: 'measured', value: 5 } }
   const line = entriesIn(readFileSync(journalFile(), 'utf8')).length + 1
-  appendFileSync(journalFile(), `${JSON.stringify(knee)}\n`)
+  appendFileSync(journalFile(), `${JSON.stringify(damaged)}\n`)
   const { stderr } = await zktune('recommend', '--resume', join(folder, 'adv'))
   expect(stderr.replaceAll(/\s+/g, ' ')).toMatch(new RegExp(`journal.ndjson:${line}: .* "outcome.value" is missing`))
 })

@@ -14,7 +14,7 @@ const DOCUMENTS = fileURLToPath(new URL('../../../src/cli/shell/documents.ts', i
 /** Definitions of the released schema whose types have another name in the sources. */
 const PUBLISHED_NAMES = {
   AppliedFix: 'Mend',
-  FinalMeasurements: 'Afterwards',
+  EarlierMeasurements: 'Afterwards',
   IgnoredSetting: 'UnheededSetting',
   ExcludedKnob: 'LeftKnob',
   PublishedChoice: 'PricedChoice',

@@ -7,13 +7,14 @@ import { allKnobs } from '../../../src/config/catalogue/catalogue.ts'
 import { holdFreePorts } from '../../../src/harness/ensemble/ports.ts'
 import { startPlannedEnsemble } from '../../../src/harness/ensemble/start-ensemble.ts'
 import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
-import { measureRecovery } from '../../../src/harness/measure/run/recovery.ts'
 import { WarmJvms } from '../../../src/harness/trial/warm-jvms.ts'
 import { zktune } from '../../cli/zktune.ts'
 import { written, ZOO_CFG } from '../../files/folder.ts'
 import { homeOf } from '../../releases/releases.ts'
 import { has } from '../../support/machine.ts'
 import { readPlan } from '../../../src/library/plan/planner.ts'
+import { runBench } from '../../../src/harness/measure/run/run-bench.ts'
+import { costsOf } from '../../../src/harness/measure/result/metric.ts'
 
 const PROVIDER = 'metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider'
 const TIMEOUT_MS = 600_000
@@ -58,12 +59,10 @@ test(
         'weight.1=10',
       ),
     })
-    const { returns } = await measureRecovery(
-      plan,
-      { znodes: 10, valueBytes: 10 },
-      { signal: AbortSignal.timeout(60_000) },
-    )
-    expect(returns.map(({ server }) => server === 1)).toEqual([false, false])
+    // Without the data of server 1, no quorum would return.
+    const short = { ...plan, load: { kind: 'closed' }, durationMs: 500, warmupMs: 0 } as const
+    const result = await runBench(short, { probesDisks: false, costs: ['restart.withoutData'] })
+    expect(costsOf(result)).toMatchObject([{ metric: 'restart.withoutData', problem: null }])
   },
   TIMEOUT_MS,
 )

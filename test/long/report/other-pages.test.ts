@@ -100,7 +100,7 @@ const PAGES: readonly Page[] = [
   {
     name: 'recommendation',
     html: () => htmlText(describedRecommendation(recommendation, null, HERE, true), pageAssets()),
-    charts: ['pairs-search-result', 'capacity', 'importance'],
+    charts: ['pairs-search-result'],
     shows: ['pairs-search-result', 'throughput: 4 pairs'],
   },
   {

@@ -1,5 +1,4 @@
 import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
-import type { RecoveryResult } from '../../../src/harness/measure/run/recovery.ts'
 import { recommendedRollout } from '../../../src/library/recommend/recommended-rollout.ts'
 import type { Document } from '../../../src/report/document/document.ts'
 import type { RecommendedDeployment } from '../../../src/report/recommend/files/recommended-deployment.ts'
@@ -17,16 +16,16 @@ import { withRows } from '../../../src/tools/recommend/decision/row-proposals.ts
 import { parseObjective } from '../../../src/tools/recommend/facts/objective.ts'
 import { rowWithoutPairs, type FigureEffect, type RaceRow } from '../../../src/tools/recommend/race/row.ts'
 import { SEARCH_OFFER, searchCandidate } from '../../../src/tools/recommend/search/wide-search.ts'
-import type { FinalMeasurements } from '../../../src/tools/recommend/trials/final-measurements.ts'
 import { CAPACITY } from '../../../src/tools/recommend/trials/latency-metrics.ts'
 import { factsWith } from '../../tools/recommend/facts-with.ts'
 import { planWith } from '../../tools/recommend/synthetic.ts'
 import { DISK } from '../bench/bench-example.ts'
+import type { EarlierMeasurements } from '../../../src/tools/recommend/trials/earlier-measurements.ts'
 
 const SERVERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')
 export const START = `# mine\ntickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort : 2181\nmaxBatchSize = 20\n${SERVERS}`
 const RETURN = { server: 2, awayMs: 2_010, missedWrites: 3_456, startMs: 420 }
-const RECOVERY: RecoveryResult = {
+const RECOVERY: Extract<EarlierMeasurements['recovery'], { kind: 'measured' }>['value'] = {
   tree: { znodes: 1_000, valueBytes: 100 },
   returns: [
     { ...RETURN, lost: 'nothing', syncMs: 160 },
@@ -38,7 +37,7 @@ const POINTS = [
   { concurrency: 32, opsPerSecond: 7_000, p99Ms: 6 },
   { concurrency: 64, opsPerSecond: 7_100, p99Ms: 11 },
 ]
-export const AFTERWARDS: FinalMeasurements = {
+export const AFTERWARDS: EarlierMeasurements = {
   recovery: { kind: 'measured', value: RECOVERY },
   losses: {
     kind: 'measured',
@@ -49,7 +48,7 @@ export const AFTERWARDS: FinalMeasurements = {
   },
   knee: {
     kind: 'measured',
-    value: { points: POINTS, knee: POINTS[1] ?? null, law: { law: null, refused: 'it takes 6 concurrencies' } },
+    value: { points: POINTS },
   },
 }
 const HOST: MeasuredRecommendation['host'] = {
@@ -123,7 +122,7 @@ export function recommendationWith(verdict: TuningVerdict = BETTER, text = START
       startFigures: { [CAPACITY]: 6_000 },
       startFailure: 'what' in verdict ? verdict.what : null,
       trialCount: 1,
-      importance: [{ key: 'maxBatchSize', share: 0.9 }],
+      hasWideSearch: true,
       spentTrials: 58.2,
       trials: [
         {

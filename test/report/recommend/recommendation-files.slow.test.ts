@@ -208,17 +208,15 @@ test('the verdict distinguishes no gain from too much noise', () => {
 })
 
 describe('how servers come back', () => {
-  test('is compared with initLimit and syncLimit', () => {
+  test('is shown for a result of an earlier release', () => {
     const page = filesOf(recommendationWith()).get('RECOMMENDATION.md')
     expect(page).toContain('| 2 | all data | 2.01 s, 3,460 writes | 420 ms | 800 ms |')
-    expect(page).toContain('`initLimit=10` allows 20 s, 25 times the slowest sync without data')
-    expect(page).toContain('`syncLimit=5` allows 10 s, 63 times the slowest sync with its data')
   })
 
   test('has a reason when it was not measured', () => {
     const recovery = { kind: 'not-measured', why: 'server 2: not serving after 600000 ms' } as const
     const page = filesOf({ ...recommendationWith(), afterwards: { ...AFTERWARDS, recovery } }).get('RECOMMENDATION.md')
-    expect(page).toContain('## Recovery of servers\n\nNot measured: server 2: not serving after 600000 ms.\n')
+    expect(page).toContain('Restarts were not measured: server 2: not serving after 600000 ms.\n')
   })
 })
 
@@ -291,17 +289,15 @@ test('a new zoo.cfg lists the settings for its security', () => {
 describe('the capacity card', () => {
   const card = (recommendation: MeasuredRecommendation): string => {
     const page = filesOf(recommendation).get('RECOMMENDATION.md') ?? ''
-    return /## Limits of the test servers\n([^]*?)\n## /.exec(page)?.[1] ?? ''
+    return /## Limits of the test servers\n([^]*?)\n## Method/.exec(page)?.[1] ?? ''
   }
 
-  test('has the capacity after server losses, the saturation point and the disk limit', () => {
+  test('has the disk limit, and the losses and load levels that an earlier release has measured', () => {
     const text = card(recommendationWith())
 
     expect(text).toContain('no writes for 812 ms after the loss of the leader')
     expect(text).toContain('| 0 | 7,000 | 6,300 | 9.00 ms |\n| 1 | 6,000 | 5,400 | 12.0 ms |')
-    expect(text).toContain('The throughput saturates at 32 requests in flight.')
-    expect(text).not.toContain('Scalability Law')
-    expect(text).toContain('| 16 | 56 % | 5.00 ms |\n| 32 | 99 % | 6.00 ms |')
+    expect(text).toMatch(/\| 32 \| 7,000 \| 6\.00 ms \|/)
     expect(text).toMatch(/disk limit of .*: [\d,]+ synced writes per second/)
   })
 
@@ -318,14 +314,6 @@ describe('the capacity card', () => {
     expect(headroomOf({ plan, race: { ...race, trials: records } }, objective, null)?.opsPerSecond).toBeCloseTo(
       18_200,
       -2,
-    )
-  })
-
-  test('derives the log growth only from the rate that the user states', () => {
-    expect(card(recommendationWith())).not.toContain('GiB per day')
-    // 200 writes of 1,152 bytes per second.
-    expect(card({ ...recommendationWith(), averageWrites: 200 })).toContain(
-      '200 writes per second: about 19 GiB per day',
     )
   })
 
@@ -347,7 +335,7 @@ describe('the capacity card', () => {
     const why = { kind: 'not-measured', why: 'its clients come by HTTP' } as const
     const text = card({ ...recommendationWith(), afterwards: { ...AFTERWARDS, losses: why, knee: why } })
     expect(text).not.toContain('loss of servers')
-    expect(text).not.toContain('The throughput saturates at')
+    expect(text).not.toContain('requests in flight')
   })
 })
 

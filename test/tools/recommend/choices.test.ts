@@ -10,7 +10,7 @@ import type { CompareResult, ThroughputBasis } from '../../../src/tools/compare/
 import type { CompareRequest } from '../../../src/tools/compare/run-compare.ts'
 import { predictionOf } from '../../../src/tools/recommend/decision/outlook/prediction.ts'
 import { priceChoices } from '../../../src/tools/recommend/run/choice-prices.ts'
-import { SavedMeasurements } from '../../../src/tools/recommend/trials/final-measurements.ts'
+import { SavedMeasurements } from '../../../src/tools/recommend/trials/saved-measurements.ts'
 import {
   describedRecommendation,
   recommendationWith,
@@ -90,7 +90,7 @@ test('gives the speed of new servers once', async () => {
   const raced = {
     ...EXAMPLE,
     startFile: null,
-    race: { ...EXAMPLE.race, importance: null },
+    race: { ...EXAMPLE.race, hasWideSearch: false },
     outlook: { changes: [], sizes: [], figures: [same] },
   }
   expect(fileSpeedText(raced)).toMatch(/^With these files, on the test servers: .*6,000 ops/)

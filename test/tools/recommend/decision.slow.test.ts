@@ -16,12 +16,10 @@ import { recommendationWith, searchRow, withRow } from '../../report/recommend/r
 import { factsWith } from './facts-with.ts'
 import { planWith } from './synthetic.ts'
 
-const RETURN = { server: 2, awayMs: 2_000, missedWrites: 9, startMs: 500, lost: 'data', syncMs: 9_000 } as const
 /** Every rule has a reason to change its setting. */
 const TIMES = {
   failoverMs: 5_000,
   stallMs: 3_000,
-  recovery: { tree: { znodes: 1e6, valueBytes: 1_000 }, returns: [RETURN] },
 }
 const OWN = { maxClientCnxns: 10, minSessionTimeout: 4_000, maxSessionTimeout: 40_000, initLimit: 2, syncLimit: 2 }
 const PLAIN = `tickTime=2000\ninitLimit=2\nsyncLimit=2\n${[1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888\n`).join('')}`

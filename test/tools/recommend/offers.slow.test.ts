@@ -70,7 +70,7 @@ test('an offer reaches the files only when it is accepted, which needs no new se
     /after a hang 6\S* instead of 12\S* s \(-50 %\). The cost: writes wait/,
   )
   const accepted = await run('offer', { ...task, accepted: ['faster-failover'] })
-  expect(accepted.ran).toEqual({ trials: 5, measurements: 0 })
+  expect(accepted.ran).toEqual({ trials: 5 })
   expect(newZooCfg(measuredEnsemble(accepted.recommendation))).toContain('\nsyncLimit=2\n')
   expect(markdownText(outlookTable(shownOutlook(accepted.recommendation), 'all'))).toMatch(
     /after a hang \| 12\S* s \| 6\S* s/,

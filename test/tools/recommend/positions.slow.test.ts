@@ -261,11 +261,10 @@ test('trials on the built-in engine leave the disk to the formulas for Apache, a
   expect(measured.filter(({ metric, isOfBuiltin }) => isOfBuiltin !== true || metric.startsWith('disk'))).toEqual([])
 })
 
-test('shows the latency that a saved record of production has, and not that of the test servers', async () => {
+test('does not scale the latency that a saved record of production has', async () => {
   const { screen, recommendation } = await adviceFor({ figures: { ...BUSY, writeLatencyMs: 12 } })
-  expect(screen).toMatch(/^your servers .*\n.*\nwrite latency +12 ms /m)
-  const figure = recommendation.outlook?.figures.find(({ metric }) => metric === 'write.inServer')
-  expect([figure?.today, figure?.sources.today]).toEqual([12_000, 'production'])
+  expect(screen).not.toMatch(/write latency +12 ms /)
+  expect(recommendation.outlook?.figures.filter(({ sources }) => sources.today === 'production')).toEqual([])
 })
 
 describe('a lower syncLimit', () => {

@@ -26,10 +26,9 @@ import { PLAIN_METHOD } from '../../../src/harness/trial/trial-method.ts'
 import { JOURNAL_VERSION } from '../../../src/library/recommend/recommend-session.ts'
 
 const TREE = { znodes: 1_000, valueBytes: 100 }
-const RETURN = { server: 2, awayMs: 2_010, missedWrites: 3_456, startMs: 420 }
 
 /**
- * Runs a complete tuning with simulated trials and a journal in `folder`. `ran` counts the trials and measurements that were not taken from
+ * Runs a complete tuning with simulated trials and a journal in `folder`. `ran` counts the trials that were not taken from
  * the journal.
  */
 export async function recommended(
@@ -40,17 +39,12 @@ export async function recommended(
   rehearse: RehearsalOptions['rehearse'] = () => Promise.reject(new Error('no rehearsal is expected')),
 ): Promise<{
   readonly recommendation: MeasuredRecommendation
-  readonly ran: { readonly trials: number; readonly measurements: number }
+  readonly ran: { readonly trials: number }
   /** The checks that ran in slices. */
   readonly sliced: readonly (TrialCheck | undefined)[]
 }> {
   const plan = planWith('tickTime=2000\nmaxBatchSize=20\n')
-  const ran = { trials: 0, measurements: 0 }
-  const measured = <T>(value: T): Promise<T> => {
-    ran.measurements++
-    return Promise.resolve(value)
-  }
-  const point = { concurrency: 16, opsPerSecond: 4_000, p99Ms: null }
+  const ran = { trials: 0 }
   const facts = factsWith(task)
   const proposals = propose(facts)
   const { signal } = new AbortController()
@@ -97,12 +91,6 @@ export async function recommended(
       signal,
       keep: false,
       run: Object.assign(run, task.plan?.engine === 'apache' ? { servers } : {}),
-      measurements: {
-        recovery: () => measured({ tree: TREE, returns: [{ ...RETURN, lost: 'data', syncMs: 900 }] }),
-        losses: () => measured([{ lost: 1, slo: null, opsPerSecond: 9, writesPerSecond: null, p99Ms: 7 }]),
-        saturation: () =>
-          measured({ points: [point], knee: null, law: { law: null, refused: 'there is only one point' } }),
-      },
     },
   )
   const advice = advised(inputs) as MeasuredRecommendation

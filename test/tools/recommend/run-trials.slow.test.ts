@@ -22,23 +22,20 @@ test('a finished tuning is resumed without new trials, and its document matches 
   const first = await recommended(new RealDisk(), folder)
   const lines = readFileSync(join(folder, JOURNAL_FILE), 'utf8').split('\n').slice(0, -1)
   const kinds = lines.map((line) => (JSON.parse(line) as { kind: string }).kind)
-  expect(kinds.filter((kind) => kind !== 'trial')).toEqual(['session', 'measurement', 'measurement'])
+  expect(kinds.filter((kind) => kind !== 'trial')).toEqual(['session'])
   expect(kinds.filter((kind) => kind === 'trial')).toHaveLength(first.ran.trials)
-  expect(first.ran.measurements).toBe(2)
 
   const again = await recommended(new RealDisk(), folder)
-  expect(again.ran).toEqual({ trials: 0, measurements: 0 })
+  expect(again.ran).toEqual({ trials: 0 })
   const document: unknown = JSON.parse(JSON.stringify(publishedTrials(again.recommendation)))
   expect(document).toEqual(JSON.parse(JSON.stringify(publishedTrials(first.recommendation))))
   expect(faultsOf(document, 'RecommendDocument')).toEqual([])
   expect(document).toMatchObject({ verdict: { kind: 'better' }, recommendedPlan: { voters: 3 } })
 })
 
-test('when no configuration works, nothing more is measured, and the document matches the published schema', async () => {
+test('when no configuration works, the document matches the published schema', async () => {
   const failed = { kind: 'failed', why: 'did-not-boot', what: 'no Java', metrics: null } as const
-  const { recommendation, ran } = await recommended(new RealDisk(), folder, () => failed)
-  expect(ran.measurements).toBe(0)
-  expect(recommendation.afterwards).toBeNull()
+  const { recommendation } = await recommended(new RealDisk(), folder, () => failed)
   const document: unknown = JSON.parse(JSON.stringify(publishedTrials(recommendation)))
   expect(faultsOf(document, 'RecommendDocument')).toEqual([])
 })

@@ -1,6 +1,6 @@
 /** The clients that stand for those of production in a crash or a hang. */
 import type { RunPlan } from '../../../plan/model/plan.ts'
-import { tickTimeMs } from '../run/recovery.ts'
+import { tickTimeMs } from '../run/server-return.ts'
 import { hasOwnAddresses } from '../generators/standing-sessions.ts'
 import { STEADY_CLIENTS } from '../generators/steady-clients.ts'
 import { settingsOf } from '../../../plan/model/plan-settings.ts'

@@ -4,7 +4,7 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
 import type { FailoverResult } from '../result/bench-result.ts'
 import { FAILOVER_PATIENCE_MS, hangPatienceMs, measureFailover, measureHang } from '../run/failover.ts'
-import { hasQuorumWithout, settledServers } from '../run/recovery.ts'
+import { hasQuorumWithout, settledServers } from '../run/server-return.ts'
 import { hasOwnAddresses } from '../generators/standing-sessions.ts'
 import { clientCosts } from './client-costs.ts'
 import { clientMix, longestTimeoutMs } from './client-mix.ts'
@@ -27,6 +27,9 @@ interface OutageOptions {
   readonly onKill: (server: number) => void
   readonly signal: AbortSignal
 }
+
+/** A full log file is about twice as long as the current one. */
+const EARLIER_LOG_FACTOR = 2
 
 /** Its fields keep the results so far when the measurement is interrupted. */
 export class OutageCosts {
@@ -61,7 +64,8 @@ export class OutageCosts {
       const server = followers.find((id) => hasQuorumWithout(this.#plan, id)) ?? followers[0] ?? leader
       await this.#writeLog(server)
       const writesPerSecond = this.#plan.production?.writesPerSecond?.value ?? null
-      this.#add(await measureRestarts(ensemble, names, { server, repeats, writesPerSecond, onPhase, signal }))
+      const restarts = await measureRestarts(ensemble, names, { server, repeats, writesPerSecond, onPhase, signal })
+      this.#add(restarts.map((cost) => this.#withEarlierLog(cost)))
     }
     if (this.costs.some(({ value }) => value === null)) {
       const faults = [...faultCostsOf('hang'), ...faultCostsOf('crash')]
@@ -88,6 +92,17 @@ export class OutageCosts {
     onPhase('writing a log of average length')
     this.#hasWholeLog = await writeProductionLog(this.#ensemble, { plan, control, server, transactionBytes, signal })
     await settledServers(this.#ensemble, signal)
+  }
+
+  /**
+   * The last write before a snapshot is usually in the earlier log file, so Apache's start scans that file too. The test server has no
+   * such file. A scan is no slower than the replay, which gives the upper end of the range.
+   */
+  #withEarlierLog(cost: CostResult): CostResult {
+    const { log, range } = cost
+    if (this.#plan.engine !== 'apache' || log === undefined || range === undefined) return cost
+    const scanMs = EARLIER_LOG_FACTOR * log.transactions * log.msPerTransaction
+    return { ...cost, range: { ...range, high: range.high + scanMs } }
   }
 
   async #measureFault(fault: LeaderFault): Promise<FailoverResult> {

@@ -5,7 +5,7 @@
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
-import { comeBack, settledServers } from '../run/recovery.ts'
+import { comeBack, settledServers } from '../run/server-return.ts'
 import { STEADY_CLIENTS, SteadyClients } from '../generators/steady-clients.ts'
 import { numberOf } from '../../ensemble/server-figures.ts'
 import { measuredCost, medianCost, missingCost, type CostName, type CostResult } from './cost-metrics.ts'
@@ -57,7 +57,7 @@ export async function measureRestarts(
       const { leader } = await settledServers(ensemble, signal)
       await using writers = await SteadyClients.open(ensemble, signal, { pauseMs })
       await using other = server === leader ? null : await OtherClient.open(ensemble, leader, signal)
-      const { startMs, syncMs } = await comeBack({ control, writers, isQuiet: true, signal, timeoutMs }, server, lost)
+      const { startMs, syncMs } = await comeBack({ control, writers, signal, timeoutMs }, server, lost)
       const noticed = other && { othersWaitMs: Math.round(other.longestWaitMs) }
       const costOf = (ms: number): CostResult => measuredCost(name, ms + syncMs)
       const log = lost === 'nothing' ? await replayedLog(ensemble, server) : {}

@@ -72,8 +72,6 @@ interface SteadyOptions {
 export class SteadyClients implements AsyncDisposable {
   readonly #clients: ZooKeeperClient[]
   readonly #loops: readonly Promise<void>[]
-  /** Number of successful operations. */
-  acknowledged = 0
   #gap = new Gap(performance.now())
   #isOver = false
 
@@ -127,7 +125,6 @@ export class SteadyClients implements AsyncDisposable {
       const client = this.#clients[index] as ZooKeeperClient
       try {
         await act(client)
-        this.acknowledged++
         const nowMs = performance.now()
         this.#gap.onAcknowledged(nowMs)
         onAcknowledged?.(nowMs)

@@ -206,7 +206,7 @@ function roomFindings(plan: RunPlan): readonly MachineFinding[] {
  * @param processes of the run, each of which can fill a core
  * @returns null if they leave room
  */
-export async function crowdingShare(processes: number): Promise<number | null> {
+async function crowdingShare(processes: number): Promise<number | null> {
   const cores = exactCores()
   const use = new CoreUse()
   const shares: number[] = []

@@ -4,7 +4,7 @@ import type { Ensemble, ServerControl } from '../../ensemble/ensemble.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { hostPortText } from '../../../config/zoocfg/server-line.ts'
-import { settledServers, tickTimeMs, ticksOf } from './recovery.ts'
+import { settledServers, tickTimeMs, ticksOf } from './server-return.ts'
 import { SteadyClients } from '../generators/steady-clients.ts'
 import type { FailoverResult } from '../result/bench-result.ts'
 

@@ -15,16 +15,13 @@ const CAUSE_LINES = 80
  */
 export class LostServers {
   readonly #plan: Pick<RunPlan, 'voters'>
-  /** Number of voters that the run itself stopped. */
-  readonly #stoppedCount: number
   readonly #failure = new AbortController()
   readonly #lostVoters = new Set<number>()
   #lostHost: LostHost | null = null
   #first: { readonly id: number; readonly how: string } | null = null
 
-  constructor(plan: Pick<RunPlan, 'voters'>, stoppedCount: number) {
+  constructor(plan: Pick<RunPlan, 'voters'>) {
     this.#plan = plan
-    this.#stoppedCount = stoppedCount
   }
 
   /** Aborted when the run has failed. */
@@ -53,7 +50,7 @@ export class LostServers {
 
   get #hasQuorum(): boolean {
     const { voters } = this.#plan
-    return voters - this.#stoppedCount - this.#lostVoters.size > voters / 2
+    return voters - this.#lostVoters.size > voters / 2
   }
 
   /** @returns null if the run has not failed */

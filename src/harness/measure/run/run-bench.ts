@@ -94,8 +94,6 @@ export interface RunBenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit
   readonly opens?: (plan: RunPlan, options: OpenOptions) => Promise<Ensemble>
   /** Opens the idle sessions and their watches. Default: new ones for each run. */
   readonly opensStanding?: typeof openStandingSessions | undefined
-  /** Number of followers to stop before the load begins. Default 0. */
-  readonly losses?: number
   /** Kills the leader of each ensemble after all phases, and measures the write outage. Default false. */
   readonly failover?: boolean
   /** Measured after all phases, in addition to those that the thresholds name. Default: none. */
@@ -238,7 +236,7 @@ async function measureRun(
   const knee = options.knee ?? earlier[0]?.knee ?? null
   const loaded = atCalibratedLevel(plan, earlier)
   const killed = new Set<number>()
-  const lost = new LostServers(plan, options.losses ?? 0)
+  const lost = new LostServers(plan)
   const endings: DisturbingEvent[] = []
   const onServerExit: RunBenchOptions['onServerExit'] = (id, code, killedBy, hasMemoryKill) => {
     // A signal to the process group ends the servers too.
@@ -267,7 +265,6 @@ async function measureRun(
     else if (crash && !(failure instanceof Disturbed)) disturbances?.add(crash, 'ended')
     return failure
   }
-  await loseFollowers(ensemble, options.losses ?? 0)
   options.onBooted?.(ensemble)
   const onOpening = (phase: string): void => report(options, { phase, totalMs: null })
   const { opensStanding = openStandingSessions } = options
@@ -355,21 +352,6 @@ async function boot(
     ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
     ...(signal === undefined ? {} : { signal }),
   })
-}
-
-/** @throws ZktuneError ServerFailed with fewer followers, or when this process cannot stop them */
-async function loseFollowers(ensemble: Ensemble, count: number): Promise<void> {
-  if (count === 0) return
-  const { control } = ensemble
-  const followers = (await ensemble.servers()).filter(({ role }) => role === 'follower').slice(0, count)
-  if (control === null || followers.length < count) {
-    throw new ZktuneError('ServerFailed', {
-      where: 'ensemble',
-      what: `cannot stop ${count} followers: only ${control === null ? 0 : followers.length} available`,
-      mend: 'Read the server logs; --keep keeps them.',
-    })
-  }
-  await Promise.all(followers.map(({ id }) => control.stop(id)))
 }
 
 /** @throws ZktuneError NotSupported when a server has no such port, which is only known after its start */

@@ -1,6 +1,6 @@
 /** The timeouts that a load must not reach. */
 import type { RunPlan } from '../../../plan/model/plan.ts'
-import { tickTimeMs, ticksOf } from './recovery.ts'
+import { tickTimeMs, ticksOf } from './server-return.ts'
 import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** Long enough for an election, short enough to notice a lost server during a run. */

@@ -22,9 +22,12 @@ import { trialHeapOf } from '../../../plan/steps/heap-sources.ts'
 /** With a heap that is too small for the data, no trial would show anything else. */
 export function raiseHeap(plan: RunPlan, { flags, search }: StepInputs): RunPlan {
   const heapMiB = search?.neededHeapMiB ?? null
-  return heapMiB === null || flags.heap !== undefined || plan.apache?.javaEnv === undefined
-    ? plan
-    : editedPlan(plan, { 'jvm.heapMiB': String(heapMiB) }, { kind: 'step', name: 'recommend' })
+  if (heapMiB === null || flags.heap !== undefined || plan.apache?.javaEnv === undefined) return plan
+  const own = sizeText(heapOf(plan).bytes)
+  const what = `all trials have a heap of ${sizeText(heapMiB * MIB)}, because your ${own} are too small for the data`
+  return withGaps(editedPlan(plan, { 'jvm.heapMiB': String(heapMiB) }, { kind: 'step', name: 'recommend' }), [
+    { kind: 'stand-in', key: 'heap', value: own, where: plan.apache.javaEnv.file ?? '', what, mend: '' },
+  ])
 }
 
 export function fitHeap(plan: RunPlan, { purpose, flags, search }: StepInputs): RunPlan {

@@ -15,6 +15,9 @@ import { apacheNote } from '../../../tools/recommend/space/search-space.ts'
 import { withMembers } from './member-lines.ts'
 import { securityNote } from './security-note.ts'
 import { changeComment, commentedText, withClosingComment, type CommentedSetting } from './zoo-cfg-text.ts'
+import { LOG_SYNC_KEY, NO_LOG_SYNC } from '../../../advice/releases/log-gap.ts'
+
+const SNAPSHOT_SYNC = 'a follower that returns gets a snapshot, not the log files of the leader'
 
 /**
  * @param text the user's file with the automatic fixes, as latin1
@@ -48,9 +51,12 @@ export function commentedSettings(
     // The fix is in the text already, and its value can be a secret.
     if (source === 'fix') return [{ key, value: null, comment: ['zktune recommend has corrected this line.'] }]
     if (to.includes(HIDDEN)) return []
+    // This line only accompanies a change, so the reason for that change does not explain it.
+    if (key === LOG_SYNC_KEY && Number(to) === NO_LOG_SYNC)
+      return [{ key, value: to, comment: [changeComment(from, SNAPSHOT_SYNC)] }]
     const measured = appliedGains(recommendation).findLast(({ candidate }) => candidate.settings[key] === to)
-    const reason = recommendation.proposals.find(({ fixes }) =>
-      fixes.some((fix) => fix.key === key && fix.to === to),
+    const reason = recommendation.proposals.find(
+      ({ decision, fixes }) => decision === 'applied' && fixes.some((fix) => fix.key === key && fix.to === to),
     )?.reason
     if (measured === undefined && isForNewServers(recommendation)) return [{ key, value: to, comment: [reason ?? why] }]
     if (measured === undefined) return [{ key, value: to, comment: [changeComment(from, reason ?? why)] }]

@@ -1,5 +1,5 @@
 /** Each change and each offer for the colleague who must approve it: its lines, why they help, the gain and the cost. */
-import { IN_SERVER, metricWords } from '../../../harness/measure/result/metric.ts'
+import { metricWords } from '../../../harness/measure/result/metric.ts'
 import { staleAnswersText } from '../../../tools/experiment/stale-text.ts'
 import type { Candidate } from '../../../tools/recommend/candidates/candidate.ts'
 import { awaitingConsent, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
@@ -10,7 +10,6 @@ import {
   type MeasuredRecommendation,
   type Recommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
-import type { Remedy } from '../../../tools/recommend/decision/remedy.ts'
 import type { ListedChange } from '../../../tools/recommend/facts/proposed-fix.ts'
 import { messageSentence } from '../../../advice/judgement/problem.ts'
 import { isTail } from '../../../tools/recommend/race/gain-rule.ts'
@@ -27,8 +26,7 @@ import { editItem, lineOf } from '../screen/edit-item.ts'
 import { headlineGain } from '../screen/headline.ts'
 import { cellText } from '../screen/race-table.ts'
 import { savingText } from '../screen/remedies.ts'
-import { serversOf } from '../source-labels.ts'
-import { advisedOutlook, advisedChanges } from '../screen/advised-changes.ts'
+import { advisedChanges } from '../screen/advised-changes.ts'
 import { waitingList, waitingProposals } from '../screen/waiting-changes.ts'
 
 export function changeSections(recommendation: Recommendation, changed: RecommendedDeployment | null): Document {
@@ -40,9 +38,7 @@ export function changeSections(recommendation: Recommendation, changed: Recommen
     ({ proposal }) => gainRowOf(proposal, recommendation) === undefined && !isRemedy(proposal, recommendation),
   )
   const isSeen = isMeasured(recommendation) || (recommendation.startFile ?? recommendation.running) !== null
-  const items = list(
-    others.map(({ proposal, lines }) => editItem(proposal, changed, { label: 'lines', detail: 'reason', lines })),
-  )
+  const items = list(others.map(({ proposal, lines }) => editItem(proposal, changed, { label: 'lines', lines })))
   return section(
     isSeen ? 'Changes' : 'Check on your servers',
     measured,
@@ -56,7 +52,7 @@ export function waitingSections(recommendation: Recommendation, changed: Recomme
     waitingProposals(recommendation).map((proposal) =>
       measuredChange(proposal, proposal.fixes, recommendation, changed),
     ),
-    waitingList(recommendation, changed, Infinity, measuredNames(recommendation)),
+    waitingList(recommendation, changed, measuredNames(recommendation)),
   ]
 }
 
@@ -139,10 +135,7 @@ function measuredChange(
     facts([
       ['Change', [joined(lines.map(lineOf)), manual === undefined ? '' : `. Change them by hand: ${manual.why}.`]],
       ['Why', [candidate.why, candidate.answer ?? '', ...onApache].filter(Boolean).join(' ') || null],
-      [
-        remedy && serversOf(remedy.sources) === 'test servers' ? 'Test servers' : 'Your servers',
-        remedy === undefined || isInTable(remedy, recommendation) ? null : savingText(remedy) || null,
-      ],
+      ['Your servers', (remedy && savingText(remedy)) || null],
       ['Cost', costsText(row) === '' ? 'No cost is known, and the trials show none.' : messageSentence(costsText(row))],
       ['Also measured', otherFigures(row) || null],
       ...further,
@@ -150,25 +143,11 @@ function measuredChange(
   )
 }
 
-/** The table of the user's servers has the latency with all changes. */
-function isInTable({ name, request, promisedMs }: Remedy, recommendation: Recommendation): boolean {
-  const advised = advisedChanges(recommendation).filter(({ proposal }) => isRemedy(proposal, recommendation))
-  return (
-    promisedMs !== null &&
-    request !== 'request' &&
-    advised.length === 1 &&
-    advised[0]?.proposal.name === name &&
-    advisedOutlook(recommendation).figures.some(
-      ({ metric, effect }) => metric === IN_SERVER[request] && effect === 'better',
-    )
-  )
-}
-
 function capitalisedLabel({ label }: Candidate): string {
   return messageSentence(label).slice(0, -1)
 }
 
-/** The headline has the absolute figures of the main gain, and a remedy has a prediction for production. */
+/** The headline has the absolute figures of the main gain, and the test servers can lack a part of the delay that a remedy removes. */
 function gainSentence(gain: FigureEffect, row: RaceRow, recommendation: MeasuredRecommendation): string {
   const isInHeadline = headlineGain(recommendation)?.promised === gain.after
   const text =

@@ -31,13 +31,13 @@ import { code, joined, words } from '../../document/text.ts'
 import { rejectedTable } from '../change-tables.ts'
 import { checkCommand, continueCommand } from '../check-command.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
-import { searchCharts } from '../recommend-charts.ts'
 import type { Destination } from '../rollout-section.ts'
 import { isMainGap, jvmText } from '../screen/conditions.ts'
 import { adviceOn } from '../screen/race-table.ts'
 import { sizeChoiceText } from '../size-text.ts'
 import { isHardwareCopied } from './measurement.ts'
 import { trialTable } from '../trial-table.ts'
+import { searchChart } from '../recommend-charts.ts'
 
 /** Source: pkg/zk/generators.go of pravega/zookeeper-operator. */
 export const PRAVEGA = words`There is no file for the Pravega operator. It adds ${code('skipACL=yes')} and its own list of four-letter words, so its servers would differ from the measured ones. Use the StatefulSet or the Stackable operator.`
@@ -96,7 +96,7 @@ export function methodSection(
     list([
       `${counted(race.trialCount, 'trial')}${failed === 0 ? '' : `, of which ${failed} failed`}. The budget was ${budget}, and the seed ${seed}.`,
       'Each change is tested in pairs of trials, one with the change and one without, in random order. A gain counts only if these pairs confirm it.',
-      race.importance !== null &&
+      race.hasWideSearch &&
         `A search over all settings for the best ${objectiveWords(objective)} proposed the changes to test.`,
       wholeAdviceText(recommendation),
       endingText(recommendation) || false,
@@ -113,7 +113,7 @@ export function methodSection(
     ]),
     isHardwareCopied(recommendation) ? hardwareNote(plan) : null,
     today?.copy === undefined ? null : copyTable(today.copy),
-    searchCharts(recommendation),
+    searchChart(recommendation),
     earlierTrials === undefined ? null : titled('Trials of an earlier release, not used', trialTable(earlierTrials)),
     further === null ? null : titled('Continue with a larger budget', commands(further)),
     destination &&

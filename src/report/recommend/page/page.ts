@@ -28,12 +28,11 @@ import {
   type Document,
 } from '../../document/document.ts'
 import { code, joined, strong, words, type Text } from '../../document/text.ts'
-import { capacitySection, scalabilityLaw } from '../capacity-section.ts'
+import { capacitySection } from '../capacity-section.ts'
 import { diffBlocks } from '../change-tables.ts'
 import { measuredEnsemble } from '../files/new-ensemble.ts'
 import { newZooCfg, setupSteps } from '../files/new-zoo-cfg.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
-import { recoverySection } from '../recovery-section.ts'
 import {
   checklistIn,
   openRehearsal,
@@ -55,7 +54,7 @@ import { apacheHint } from '../screen/race-table.ts'
 import { remedyList } from '../screen/remedies.ts'
 import { sizesOf } from '../screen/screen.ts'
 import { targetSections } from '../screen/targets.ts'
-import { securityPrices, securitySection } from '../security-section.ts'
+import { securitySection } from '../security-section.ts'
 import { hasDemand, sizingSection } from '../sizing/sizing-section.ts'
 import type { ServerGroup } from '../source-labels.ts'
 import { troubleSection } from '../trouble-section.ts'
@@ -65,6 +64,7 @@ import { sizeCharts } from './size-charts.ts'
 import { methodSection, otherCandidates, PRAVEGA } from './method.ts'
 import { WAITING_TITLE, waitingEffects } from '../screen/waiting-changes.ts'
 import { shownOutlook } from '../screen/advised-changes.ts'
+import { earlierSection } from '../earlier-section.ts'
 
 /** A saved result has no files, so its parts are null or empty. */
 export interface PageParts {
@@ -218,20 +218,16 @@ export function appendix(
     section(
       'Lint findings',
       paragraph(doubtTexts(...(changed?.before.servers ?? []).map(({ knowledge }) => knowledge.image)).join(' ')),
-      list(findings.map(findingText)) ?? leftFindings(recommendation, true),
+      list(findings.map(findingText)) ?? leftFindings(recommendation),
     ),
     running && runningSections(recommendation, running),
     sizing && sizingSection(sizing, isForNewServers(recommendation)),
     measured === null
       ? section('Command', commands(recommendation.line))
       : [
-          section(
-            'Security',
-            changed && securitySection(measured, changed.before),
-            securityPrices(measured.afterwards?.security ?? null),
-          ),
-          section('Limits of the test servers', capacitySection(measured), scalabilityLaw(measured)),
-          section('Recovery of servers', recoverySection(measured)),
+          section('Security', changed && securitySection(measured, changed.before)),
+          section('Limits of the test servers', capacitySection(measured)),
+          section('Measurements after the search', measured.afterwards ? earlierSection(measured.afterwards) : null),
           methodSection(measured, changed, destination),
         ],
     section('Files', list(fileItems(files)), measured !== null && files.length > 0 ? paragraph(PRAVEGA) : null),

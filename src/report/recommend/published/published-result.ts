@@ -19,7 +19,7 @@ import type { RunningEnsemble } from '../../../tools/recommend/facts/recommend-f
 import type { SecurityTarget, TargetPrice } from '../../../tools/recommend/facts/security-target.ts'
 import type { RaceResult } from '../../../tools/recommend/race/race-result.ts'
 import type { RaceRow } from '../../../tools/recommend/race/row.ts'
-import type { Measured } from '../../../tools/recommend/trials/final-measurements.ts'
+import type { Measured } from '../../../tools/recommend/trials/saved-measurements.ts'
 import type { Sizing } from '../../../advice/judgement/sizes/sizing.ts'
 import type { PricedChoice } from '../../../tools/recommend/candidates/open-choice.ts'
 import type { TuningVerdict } from './speed-verdict.ts'
@@ -144,8 +144,6 @@ export interface RecommendDocument
   readonly withdrawn?: readonly ListedChange[]
   /** A search over many settings at once has proposed candidates. */
   readonly hasWideSearch: boolean
-  /** Empty without a wide search. */
-  readonly importance: NonNullable<RaceResult['importance']>
   /** The value of every searched knob by key. */
   readonly start: Readonly<Record<string, string>>
 

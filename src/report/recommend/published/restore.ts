@@ -67,7 +67,7 @@ export function restoredTrials(result: RecommendDocument, trials: readonly Logge
     startFailure: 'what' in verdict ? verdict.what : null,
     ...(bottleneck && { bottleneck }),
     ...(gcShare !== undefined && { gcShare }),
-    importance: result.hasWideSearch ? result.importance : null,
+    hasWideSearch: result.hasWideSearch,
     trials,
     trialCount: result.trials,
     spentTrials: result.spentTrials,

@@ -31,11 +31,11 @@ export function sharedLogText({ sharedLog, remedies = [] }: Pick<Recommendation,
 }
 
 /** @param further follows the findings */
-export function leftFindings({ problems }: Known, hasFixes: boolean, further: Text = ''): Document {
+export function leftFindings({ problems }: Known, further: Text = ''): Document {
   const left = problems.filter((each) => each.source === 'files' && each.state === 'open' && !isDangerInFiles(each))
   return titled(
     'Also check',
-    indented(2, list([...left.map((each) => findingText(each, hasFixes)), further !== '' && further], 2)),
+    indented(2, list([...left.map((each) => findingText(each, true)), further !== '' && further], 2)),
   )
 }
 

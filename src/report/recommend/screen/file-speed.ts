@@ -13,7 +13,7 @@ import { MEDIANS, TAIL } from '../../../tools/recommend/trials/tests.ts'
 import { openRequestsText, throughputText } from '../throughput-text.ts'
 
 export function fileSpeedOf({ plan, race, outlook }: MeasuredRecommendation): Prediction | undefined {
-  if (plan.load.kind !== 'closed' || race.importance !== null) return undefined
+  if (plan.load.kind !== 'closed' || race.hasWideSearch) return undefined
   return outlook?.figures.find(({ metric }) => metric === CAPACITY)
 }
 

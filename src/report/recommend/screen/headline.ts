@@ -282,7 +282,7 @@ export function untriedText(recommendation: Recommendation): string {
   if (!isMeasured(recommendation) || isForNewServers(recommendation)) return ''
   const { race, wholeAdvice, targetPrices, plan } = recommendation
   const hasTried =
-    race.importance !== null ||
+    race.hasWideSearch ||
     (wholeAdvice ?? targetPrices) !== undefined ||
     race.rows.some(({ candidate }) => needsPairs(candidate))
   if (hasTried || race.trialCount === 0 || slowAnswer(recommendation.latency) !== null) return ''
@@ -343,8 +343,7 @@ function fileName(path: string): string {
 /** For production, that needs Apache's own figures under a load that matches, and a verdict on each known size. */
 function isProven({ plan, today, sizing, race }: MeasuredRecommendation): boolean {
   // The pairs of a few candidates exclude no other gain.
-  const hasRaced =
-    race.importance === null && (today === undefined || race.rows.some(({ effects }) => effects.length > 0))
+  const hasRaced = !race.hasWideSearch && (today === undefined || race.rows.some(({ effects }) => effects.length > 0))
   if (hasRaced || race.rows.some(({ candidate }) => candidate.remedy !== undefined)) return false
   // Only the writes of that load are known, and its other requests are an assumption.
   if (hasStatedLoad(plan)) return false

@@ -17,6 +17,8 @@ import { joined, marked, plainText, type Text } from '../../document/text.ts'
 import { sizeVerdictText } from '../sizing/sizing-section.ts'
 import { SERVER_GROUPS, serversOf, sourceRemark, sourceSuffix, type ServerGroup } from '../source-labels.ts'
 import { isCapacity, openRequestsText, USED_THROUGHPUT } from '../throughput-text.ts'
+import type { CostRange } from '../../../tools/recommend/trials/range-metrics.ts'
+import { gapsOf } from '../../../plan/gaps/plan-gaps.ts'
 
 interface Row {
   readonly name: string
@@ -71,9 +73,13 @@ export function outlookTable(
     trials === null || recommended === UNCLEAR
       ? remark
       : joined([remark, sourceRemark(sources)].filter((part) => plainText(part) !== ''))
+  const hasOtherHeap =
+    trials !== null && gapsOf(trials.plan).some(({ kind, key }) => kind === 'stand-in' && key === 'heap')
+  const todayOf = (servers: ServerGroup): string =>
+    hasOtherHeap && servers === 'test servers' ? 'today, other heap' : 'today'
   return groups.map((servers) =>
     table(
-      [trials === null ? '' : servers, ...right('today', column), ''],
+      [trials === null ? '' : servers, ...right(todayOf(servers), column), ''],
       shown
         .filter(({ sources }) => serversOf(sources) === servers)
         .map((row) => [row.name, row.today, row.recommended, remarkOf(row)]),
@@ -143,8 +149,8 @@ function comparedRow(figure: Prediction): Row {
 }
 
 function figureRow(figure: Prediction, change = changeOf(figure)): Row {
-  const { metric, promised, effect, sources } = figure
-  const after = sources.recommended === 'not-measured' ? 'not measured' : valueText(metric, promised)
+  const { metric, promised, effect, sources, ranges } = figure
+  const after = sources.recommended === 'not-measured' ? 'not measured' : figureText(metric, promised, ranges?.promised)
   const remark = effect === 'worse' ? marked('alert', `cost${change === '' ? '' : `: ${change}`}`) : change
   return {
     name: metricWords(metric),
@@ -157,8 +163,12 @@ function figureRow(figure: Prediction, change = changeOf(figure)): Row {
 }
 
 /** Only the disk space without a purge has no value. */
-function todayText({ metric, today }: Prediction): string {
-  return today === null ? 'fills up' : valueText(metric, today)
+function todayText({ metric, today, ranges }: Prediction): string {
+  return today === null ? 'fills up' : figureText(metric, today, ranges?.today)
+}
+
+function figureText(metric: string, value: number, range: CostRange | undefined): string {
+  return [...new Set((range ? [range.low, range.high] : [value]).map((each) => valueText(metric, each)))].join(' to ')
 }
 
 function changeOf({ today, promised, effect }: Prediction): string {

@@ -32,10 +32,10 @@ export function positionLists(
   const isSeen = isMeasured(recommendation) || (startFile ?? running) !== null
   // Without facts of production, a dismissal rests on assumptions.
   const isPlain = isMeasured(recommendation) && recommendation.plan.production === undefined
-  const named = (proposal: DecidedProposal): Text => editItem(proposal, changed, { label: 'name', detail: 'reason' })
+  const named = (proposal: DecidedProposal): Text => editItem(proposal, changed, { label: 'name' })
   const written = listOf(
     isSeen ? 'Recommended' : 'Check on your servers',
-    made.map(({ proposal, lines }) => editItem(proposal, changed, { label: 'lines', detail: 'reason', lines })),
+    made.map(({ proposal, lines }) => editItem(proposal, changed, { label: 'lines', lines })),
   )
   const choices = offered('your-choice').filter((proposal) => !waiting.includes(proposal))
   const optional = [

@@ -1,5 +1,4 @@
-import { listed } from '../../../base/kernel/list-text.ts'
-import { changeText, insteadOf } from '../../../base/text/numbers.ts'
+import { changeText, percent } from '../../../base/text/numbers.ts'
 import type { LatencyCause } from '../../../config/production/latency/cause.ts'
 import type { DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
 import type { Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
@@ -9,7 +8,7 @@ import { msText } from '../../config/latency/stage-text.ts'
 import { indented, list, titled, type Document } from '../../document/document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { editItem } from './edit-item.ts'
-import { trialSuffix, valueSuffix } from '../source-labels.ts'
+import { valueSuffix } from '../source-labels.ts'
 
 const STATES = {
   applied: 'among the changes below',
@@ -34,12 +33,11 @@ export function remedyList(
   const items = remedies
     .filter(({ name }) => !elsewhere.includes(name))
     .map((remedy) => {
-      const { name, savedMs, basis } = remedy
+      const { name, savedMs, ratio } = remedy
       const edit = proposals.find((each) => each.name === name && ['applied', 'offered'].includes(each.decision))
-      if (edit !== undefined)
-        return editItem(edit, changed, { label: 'whole', detail: 'reason', lead: editLead(remedy, edit) })
+      if (edit !== undefined) return editItem(edit, changed, { label: 'whole', lead: editLead(remedy, edit) })
       const cause = causes.find(({ kind }) => kind === remedy.cause)
-      return (hasDetails || savedMs !== null || basis === 'measured') && stepText(remedy, hasDetails, cause)
+      return (hasDetails || savedMs !== null || ratio !== undefined) && stepText(remedy, hasDetails, cause)
     })
   const hasRemedy = ({ kind }: LatencyCause): boolean =>
     remedies.some(({ cause, savedMs, state }) => cause === kind && (savedMs !== null || state === 'no-gain'))
@@ -49,7 +47,7 @@ export function remedyList(
 
 /** The reason of the proposal has the price, a calculated saving, and a failed trial. */
 function editLead(remedy: Remedy, { failure }: DecidedProposal): string {
-  if (remedy.promisedMs !== null) return savingText(remedy)
+  if (remedy.ratio !== undefined) return trialText(remedy)
   return failure === null ? unmeasuredText(remedy) : ''
 }
 
@@ -58,11 +56,12 @@ function unmeasuredText({ untested }: Remedy): string {
 }
 
 function stepText(remedy: Remedy, hasPrice: boolean, cause: LatencyCause | undefined): string {
-  const { name, step, state, price, savedMs, ratio, sources } = remedy
+  const { name, step, state, price, savedMs, ratio } = remedy
   if (state === 'no-gain')
-    return `${name}: the trials did not confirm a large enough gain${ratio === undefined ? '' : ` (latency ${changeText(ratio)}${valueSuffix(sources.recommended)})`}.`
+    return `${name}: the trials did not confirm a large enough gain${ratio === undefined ? '' : ` (latency ${changeText(ratio)}${valueSuffix('test-servers')})`}.`
   return [
     `${name} (${STATES[state]}): ${step}`,
+    trialText(remedy),
     savingText(remedy),
     unmeasuredText(remedy),
     cause !== undefined && savedMs !== null && suspectsText(cause),
@@ -72,27 +71,18 @@ function stepText(remedy: Remedy, hasPrice: boolean, cause: LatencyCause | undef
     .join(' ')
 }
 
-export function savingText({
-  cause,
-  request,
-  condition,
-  after,
-  beforeMs,
-  savedMs,
-  promisedMs,
-  otherwise,
-  sources,
-}: Remedy): string {
+/** Empty without a measured gain. The time of a request on the user's servers does not follow from it. */
+function trialText({ condition, request, ratio }: Remedy): string {
+  return ratio === undefined
+    ? ''
+    : `${condition}, a ${request} on the test servers takes ${percent(1 - ratio, 'whole')} less time.`
+}
+
+export function savingText({ cause, request, savedMs, otherwise }: Remedy): string {
   if (savedMs === null) return ''
   const tail = cause === 'gc-pauses' || cause === 'bursts' ? ' The slowest requests gain most.' : ''
-  const other =
-    otherwise === undefined
-      ? ''
-      : ` ${otherwise.condition}, it takes about ${msText(beforeMs - otherwise.savedMs)}${valueSuffix('calculated')}.`
-  if (promisedMs === null)
-    return `This saves at most ${msText(savedMs)} of a ${request}${valueSuffix(sources.recommended)}.${other}${tail}`
-  const earlier = after.length === 0 ? '' : `, and after ${listed(after)}`
-  return `${condition}${earlier}, a ${request} takes ${insteadOf(msText(promisedMs), msText(beforeMs))}${trialSuffix(sources.recommended)}.${other}${tail}`
+  const other = otherwise === undefined ? '' : ` ${otherwise.condition}, it saves at most ${msText(otherwise.savedMs)}.`
+  return `This saves at most ${msText(savedMs)} of a ${request}${valueSuffix('calculated')}.${other}${tail}`
 }
 
 /** For a cause without a known remedy. */

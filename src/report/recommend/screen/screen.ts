@@ -103,7 +103,7 @@ export function screenOf(recommendation: Recommendation, parts: ScreenParts): Do
     lists.optional,
     measured && pricedChoices(measured),
     paragraph(doubtTexts(...(changed?.before.servers ?? []).map(({ knowledge }) => knowledge.image)).join(' ')),
-    leftFindings(recommendation, true, sharedLogText(recommendation)),
+    leftFindings(recommendation, sharedLogText(recommendation)),
     measured && titled('In your clients', indented(2, list(clientLevers(measured), 2))),
     group(
       running && runningSummary(recommendation, running),

@@ -12,9 +12,6 @@ import { advisedOutlook, byImportance, shownOutlook } from './advised-changes.ts
 import { editItem } from './edit-item.ts'
 import { outlookTable } from './outlook-table.ts'
 
-/** The user must decide on these, so a crowded screen keeps the first reasons. */
-const ALWAYS_EXPLAINED = 1
-
 export const WAITING_TITLE = `Not written without ${ACCEPT_FLAG}`
 
 /** The cures of a shortage, and then the other recommended changes. */
@@ -33,23 +30,17 @@ export function waitingNames(recommendation: Recommendation): string | null {
   return [...(asked.length < waiting.length ? [ALL_RECOMMENDED] : []), ...asked].join(',') || null
 }
 
-/** @param most the number of changes that get their reason; @param elsewhere the names of changes that have a section of their own */
+/** @param elsewhere the names of changes that have a section of their own */
 export function waitingList(
   recommendation: Recommendation,
   changed: RecommendedDeployment | null,
-  most = Infinity,
   elsewhere: readonly string[] = [],
 ): Document {
   const { remedies = [], targets = [] } = recommendation
   const others = [...elsewhere, ...[...remedies, ...targets].map(({ name }) => name)]
   const items = waitingProposals(recommendation)
     .filter(({ name }) => !others.includes(name))
-    .map((proposal, index) =>
-      editItem(proposal, changed, {
-        label: 'lines',
-        detail: index < Math.max(most, ALWAYS_EXPLAINED) || proposal.position !== 'recommended' ? 'reason' : 'label',
-      }),
-    )
+    .map((proposal) => editItem(proposal, changed, { label: 'lines' }))
   return list(items, 2)
 }
 

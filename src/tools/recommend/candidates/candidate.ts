@@ -71,8 +71,8 @@ export interface PlannedRemedy {
   readonly request: LatencyCause['request']
   /** The stages of a write that it shortens. */
   readonly stages: readonly Stage[]
-  /** `pairs`: with and without it. `copy`: the test servers lack the cause, so today's trials show the result. */
-  readonly trial: 'pairs' | 'copy' | 'none'
+  /** `pairs`: with and without it. `none`: the test servers lack the cause. */
+  readonly trial: 'pairs' | 'none'
   /** The action, in sentences. */
   readonly step: string
   /** Sentences beside the lines of its edit, which say the same as `step`. */
@@ -145,8 +145,8 @@ export function isForSpeed({ aims, source }: Candidate): boolean {
   return source !== 'advice' && aims.every(({ test }) => SPEED_TESTS.includes(test))
 }
 
-export function isCalculated({ estimate, dismissal, remedy }: Candidate): boolean {
-  return (estimate ?? dismissal) !== undefined || remedy?.trial === 'copy'
+export function isCalculated({ estimate, dismissal }: Candidate): boolean {
+  return (estimate ?? dismissal) !== undefined
 }
 
 export function needsPairs(candidate: Candidate): boolean {

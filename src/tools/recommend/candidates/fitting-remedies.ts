@@ -136,7 +136,7 @@ export function testedRemedies(
 ): readonly Candidate[] {
   const isFree = ({ key }: ValueChange): boolean => mayChange(key) && isKnownTo(key, releaseIn(facts))
   return fittingRemedies(facts, localSyncMs)
-    .filter(({ remedy, changes }) => remedy?.trial === 'copy' || (remedy?.trial === 'pairs' && changes.every(isFree)))
+    .filter(({ remedy, changes }) => remedy?.trial === 'pairs' && changes.every(isFree))
     .map((candidate) => {
       const obstacle = whyUntestable(candidate, plan, localSyncMs)
       return obstacle === null ? candidate : { ...candidate, obstacle }
@@ -171,10 +171,10 @@ export function asRemedy(own: Candidate, plan: RunPlan): Candidate {
 
 function whyUntestable({ changes, remedy }: Candidate, plan: RunPlan, localSyncMs: number): string | null {
   if (plan.workload.name !== PRODUCTION_PROFILE) return 'the trials have another load'
-  const { move, isAlternative, trial } = remedy ?? {}
+  const { move, isAlternative } = remedy ?? {}
   if (move === undefined) {
-    const keys = trial === 'copy' ? [] : changes.map(({ key }) => key).filter((key) => !isJvmKey(key))
-    return obstacleOf(trial === 'pairs' && isAlternative !== true, keys, plan).obstacle ?? null
+    const keys = changes.map(({ key }) => key).filter((key) => !isJvmKey(key))
+    return obstacleOf(isAlternative !== true, keys, plan).obstacle ?? null
   }
   if (layoutIn(plan) === null) return 'the test servers do not copy each of your servers'
   if (move.kind === 'faster-disk') return localSyncMs > move.syncMs ? 'the disk of this machine is too slow' : null

@@ -192,7 +192,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     cost: 'the servers can use more CPU, and your quotas must allow that',
     question: 'Do your nodes and quotas have headroom for this limit?',
     losses: [CORES_KEY],
-    forCause: { stages: STAGES, trial: 'copy', fitFor: higherCpuLimit },
+    forCause: { stages: STAGES, trial: 'none', fitFor: higherCpuLimit },
     forFacts: {
       valuesFor: (facts) => (facts.cpuLimit === null ? null : { [CORES_KEY]: String(higherCores(facts)) }),
       review: reviewCpuLimit,
@@ -207,7 +207,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     action: 'Raises the heap (-Xmx) to the calculated size.',
     why: 'A heap that is nearly full causes frequent and long pauses.',
     cost: 'more memory',
-    forCause: { stages: STAGES, trial: 'copy', fitFor: moreHeap },
+    forCause: { stages: STAGES, trial: 'none', fitFor: moreHeap },
   },
   {
     name: 'shorter-pauses',
@@ -218,7 +218,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     losses: ['jvm.collector'],
     forCause: {
       stages: STAGES,
-      trial: 'copy',
+      trial: 'none',
       fitFor: shorterPauses,
     },
   },

@@ -20,7 +20,7 @@ import { hasWorked } from '../race/race-result.ts'
 import type { RaceRow } from '../race/row.ts'
 import { SEARCH_OFFER } from '../search/wide-search.ts'
 import { changedPlan, withSettings, type StartingPlan } from '../trials/configured-plan.ts'
-import type { Measured } from '../trials/final-measurements.ts'
+import type { Measured } from '../trials/saved-measurements.ts'
 import type { ProposalEvidence } from './doubt.ts'
 import type { Evidence, TrialEvidence } from './evidence.ts'
 import { asStopgap, positionOnSize, sizeParts } from './fact-proposals.ts'
@@ -169,7 +169,20 @@ function decided(
     const judged = { ...measured, ...positionOf(measured, surroundingsOf(facts, trials)) }
     results.push({ ...judged, decision: decisionOn(judged, facts.accepted) })
   }
-  return withoutReplaced(results.map((proposal) => withNeedsMet(proposal, results)))
+  return withoutTwins(withoutReplaced(results.map((proposal) => withNeedsMet(proposal, results))))
+}
+
+/** Two optional changes with the same lines are one choice. The calculated one stays, or else the first. */
+function withoutTwins(all: readonly DecidedProposal[]): readonly DecidedProposal[] {
+  const linesOf = ({ fixes }: Proposal): string => fixes.map(({ key, to }) => `${key}=${to}`).join()
+  const offers = all.filter(
+    ({ decision, remedy, needs = [] }) => decision === 'offered' && remedy === null && needs.length === 0,
+  )
+  const keptOf = (offer: DecidedProposal): DecidedProposal | undefined => {
+    const twins = offers.filter((each) => linesOf(each) === linesOf(offer))
+    return twins.find(({ source }) => source === 'calculation') ?? twins[0]
+  }
+  return all.filter((each) => !offers.includes(each) || ownRowOf(each) !== null || each === keptOf(each))
 }
 
 /** A repair stays out of the files until the user has also accepted the corrections that must come before the first start. */
@@ -253,9 +266,7 @@ function whyNotLower({ fixes, price }: Proposal, all: readonly Proposal[]): stri
 /** The files take the list of servers from the plan, and those for new servers also the JVM options. */
 function withDecidedPlan(found: MeasuredRecommendation, starting: StartingPlan): MeasuredRecommendation {
   const applied = appliedRows(found).filter(({ outcome }) => outcome === 'gain')
-  const result = found.race.rows.filter(isMade).every((row) => applied.includes(row))
-    ? found
-    : withoutFinalFigures(found)
+  const result = found.race.rows.filter(isMade).every((row) => applied.includes(row)) ? found : withoutHeadroom(found)
   const plan = changedPlan(starting, settingsOfAll(applied.map(({ candidate }) => candidate)))
   const changes = listedChanges(result)
   const voters = Number(changes.find(({ key }) => key === 'size')?.to ?? plan.voters)
@@ -275,13 +286,13 @@ export function withoutChanges(recommendation: MeasuredRecommendation): Measured
     return { ...failing, ...positionOf(failing), decision: 'withdrawn' }
   }
   return {
-    ...withoutFinalFigures(recommendation),
+    ...withoutHeadroom(recommendation),
     recommendedPlan: plan,
     proposals: proposals.map((each) => (hasFailed(each) ? withdrawn(each) : each)),
   }
 }
 
-/** They were measured with changes that the files lack. */
-function withoutFinalFigures({ headroom, ...rest }: MeasuredRecommendation): MeasuredRecommendation {
-  return { ...rest, ...(headroom && !rest.race.rows.some(isMade) && { headroom }), afterwards: null }
+/** It was measured with changes that the files lack. */
+function withoutHeadroom({ headroom, ...rest }: MeasuredRecommendation): MeasuredRecommendation {
+  return { ...rest, ...(headroom && !rest.race.rows.some(isMade) && { headroom }) }
 }

@@ -39,13 +39,13 @@ function isOpenGain({ decision, position }: DecidedProposal): boolean {
 function isSearchFinished({ race, today }: MeasuredRecommendation): boolean {
   const rows = race.rows.filter(({ candidate }) => isForSpeed(candidate))
   const hasGain = rows.some(({ outcome }) => outcome === 'gain')
-  if (race.importance !== null && hasGain) return true
+  if (race.hasWideSearch && hasGain) return true
   if (race.trialCount === 0 || rows.some(({ outcome }) => outcome === 'no-time')) return false
   // The interval shows a gain, but a verdict needs more pairs.
   const isNearVerdict = ({ outcome, effects: [first] }: RaceRow): boolean =>
     outcome === 'unconfirmed' && first?.verdict === 'open' && gainRange(first).least > 1
   if (!hasGain && rows.some(isNearVerdict)) return false
-  if (race.importance === null) return today === undefined || !isBusy(today) || searchTrialsOf(race).length > 0
+  if (!race.hasWideSearch) return today === undefined || !isBusy(today) || searchTrialsOf(race).length > 0
   return (
     race.trialCount >= THRESHOLDS.trialsForFine &&
     rows.every((row) => (largestHiddenGain(row) ?? 1) <= THRESHOLDS.factors.hiddenGain)

@@ -3,7 +3,6 @@ import type { Disturbance } from '../../../base/kernel/disturbance.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { Calibration } from '../../../harness/measure/calibration/plateau-search.ts'
 import type { MachineFinding } from '../../../harness/measure/machine/machine-finding.ts'
-import type { TreeSize } from '../../../harness/measure/run/recovery.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 import type { PricedChoice } from '../candidates/open-choice.ts'
 import type { RecommendingHost } from '../facts/host.ts'
@@ -14,9 +13,11 @@ import type { RaceResult } from '../race/race-result.ts'
 import type { RaceRow } from '../race/row.ts'
 import type { HeldMembers } from '../space/held-knobs.ts'
 import type { StartingPlan } from '../trials/configured-plan.ts'
-import type { FinalMeasurements, Measured } from '../trials/final-measurements.ts'
+import type { Measured } from '../trials/saved-measurements.ts'
 import type { TodaysFigures } from '../trials/survey.ts'
 import type { ListedTrial } from '../trials/listed-trials.ts'
+import type { TreeSize } from '../facts/tree-size.ts'
+import type { EarlierMeasurements } from '../trials/earlier-measurements.ts'
 
 export type Evidence =
   | { readonly kind: 'none' }
@@ -78,12 +79,10 @@ export interface TrialResults {
   readonly wholeAdvice?: Measured<RaceRow>
   /** The expected data tree: `--tree`, or the znodes of the workload. */
   readonly tree: TreeSize
-  /** `--average-writes`: writes per second in production; absent when it was not given. */
-  readonly averageWrites?: number
   /** `--tolerate`; absent when it was not given. */
   readonly tolerate?: number
-  /** Measurements of the recommended configuration after the search; null without a search or a working configuration. */
-  readonly afterwards: FinalMeasurements | null
+  /** Only in the results of earlier releases. */
+  readonly afterwards?: EarlierMeasurements | null
   /** One for each security target that can change the files; absent: none. */
   readonly targetPrices?: readonly TargetPrice[]
   /** For new servers: the nearest profiles of each concern that the command leaves open. Absent: none. */

@@ -1,12 +1,9 @@
-/** Limits and timeouts that the trials have shown to be too low. `tools/sizing` has those that follow from production. */
+/** Limits and timeouts that the trials have shown to be too low. `advice/judgement` has those that follow from production. */
 import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { raisedConnectionLimit } from '../../../advice/sizing/connections.ts'
-import { INIT_MARGIN, initLimitMsFor } from '../../../advice/sizing/full-sync.ts'
-import type { RecoveryResult } from '../../../harness/measure/run/recovery.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
-import { treeText } from '../facts/tree-size.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
 import { settingsOf, type WrittenSettings } from '../../../plan/model/plan-settings.ts'
 import { viewOf } from '../../../advice/sizing/provision-of.ts'
@@ -22,9 +19,6 @@ const STALL_MARGIN = 4
 /** A smaller value does not tolerate a single late heartbeat. */
 const SYNC_LIMIT_LEAST = 2
 
-/** Margin for production, where machines are busier and networks slower than in the measurement. */
-export const SYNC_MARGIN = 2
-
 export type RaisedLimit = ValueChange & Pick<Proposal, 'basis'> & { readonly to: string; readonly why: string }
 
 /** Null means unknown; no setting is derived from it. */
@@ -33,8 +27,6 @@ export interface MeasuredTimes {
   readonly failoverMs: number | null
   /** The longest write under load, in milliseconds. */
   readonly stallMs?: number | null
-  /** How long servers took to rejoin. */
-  readonly recovery?: RecoveryResult | null
 }
 
 /** A benchmark is not production, so its figures replace neither a value of the user nor a calculated size. */
@@ -57,10 +49,7 @@ export function limitParts(
 
 /** @returns only settings that differ from the starting configuration */
 export function measuredTimeouts(server: WrittenSettings, times: MeasuredTimes): readonly RaisedLimit[] {
-  const facts = times.recovery?.otherShare === undefined ? times : { ...times, recovery: null }
-  return [...sessionBounds(server, facts), ...initLimit(server, facts), ...syncLimit(server, facts)].filter(
-    ({ from, to }) => from !== to,
-  )
+  return [...sessionBounds(server, times), ...syncLimit(server, times)].filter(({ from, to }) => from !== to)
 }
 
 /** The limit that the clients of the trials need. The planner has raised it already, and the gap of the plan has the user's value. */
@@ -101,56 +90,17 @@ function sessionBounds(server: WrittenSettings, { failoverMs }: MeasuredTimes): 
   return settings
 }
 
-/** The longest sync, in milliseconds; null when none was measured. */
-export function slowestSyncMs(recovery: RecoveryResult | null, lost: 'nothing' | 'data'): number | null {
-  const times = (recovery?.returns ?? []).flatMap((each) => (each.lost === lost ? [each.syncMs] : []))
-  return times.length === 0 ? null : Math.max(...times)
-}
-
-/** A new leader that needs a follower for its quorum waits for its sync only for initLimit, and then the election repeats. */
-function initLimit(server: WrittenSettings, { recovery = null }: MeasuredTimes): readonly RaisedLimit[] {
-  const from = settingsOf(server).written('initLimit')
-  const syncMs = slowestSyncMs(recovery, 'data')
-  // A single server does not need the setting.
-  if (from === null || recovery === null || syncMs === null) return []
-  const tickMs = tickOf(server)
-  if (Number(from) * tickMs >= syncMs * INIT_MARGIN) return []
-  const ticks = Math.ceil(initLimitMsFor(syncMs) / tickMs)
-  const why =
-    `a server without data needed ${Math.round(syncMs)} ms to copy ${treeText(recovery.tree)} from the others; ` +
-    `this is at least ${INIT_MARGIN} times that, in ticks of ${tickMs} ms`
-  return [{ key: 'initLimit', from, to: String(ticks), why, basis: 'measured' }]
-}
-
-/** The leader drops a follower that is silent for syncLimit, or that needs longer to catch up. It then has to join again. */
-function syncLimit(
-  server: WrittenSettings,
-  { stallMs = null, recovery = null }: MeasuredTimes,
-): readonly RaisedLimit[] {
+/** The leader drops a follower that is silent for syncLimit. It then has to join again. */
+function syncLimit(server: WrittenSettings, { stallMs = null }: MeasuredTimes): readonly RaisedLimit[] {
   const from = settingsOf(server).written('syncLimit')
-  if (from === null) return []
+  if (from === null || stallMs === null) return []
   const tickMs = tickOf(server)
-  const missedMs = slowestSyncMs(recovery, 'nothing')
-  const needs = [
-    ...(stallMs === null ? [] : [{ ms: stallMs, margin: STALL_MARGIN, what: 'the slowest write under load took' }]),
-    ...(missedMs === null || recovery === null
-      ? []
-      : [
-          {
-            ms: missedMs,
-            margin: SYNC_MARGIN,
-            what: `a restarted server (tree of ${treeText(recovery.tree)}) caught up in`,
-          },
-        ]),
-  ].sort((one, other) => other.ms * other.margin - one.ms * one.margin)
-  const [most] = needs
-  if (most === undefined) return []
-  const ticks = Math.max(SYNC_LIMIT_LEAST, Math.ceil((most.ms * most.margin) / tickMs))
+  const ticks = Math.max(SYNC_LIMIT_LEAST, Math.ceil((stallMs * STALL_MARGIN) / tickMs))
   if (Number(from) >= ticks) return []
-  const why = `${most.what} ${Math.round(most.ms)} ms; this is ${most.margin} times that, in ticks of ${tickMs} ms`
+  const why = `the slowest write under load took ${Math.round(stallMs)} ms; this is ${STALL_MARGIN} times that, in ticks of ${tickMs} ms`
   return [{ key: 'syncLimit', from, to: String(ticks), why, basis: 'measured' }]
 }
 
-export function tickOf(server: WrittenSettings): number {
+function tickOf(server: WrittenSettings): number {
   return Number(settingsOf(server).written('tickTime') ?? TICK_DEFAULT_MS)
 }

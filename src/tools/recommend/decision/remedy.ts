@@ -1,5 +1,4 @@
 import type { PlannedRemedy } from '../candidates/candidate.ts'
-import type { ValueSources } from './outlook/value-source.ts'
 
 /** A way to faster requests. Its times are means within the servers. */
 export interface Remedy extends Pick<PlannedRemedy, 'cause' | 'request' | 'step' | 'condition' | 'keys' | 'otherwise'> {
@@ -8,18 +7,9 @@ export interface Remedy extends Pick<PlannedRemedy, 'cause' | 'request' | 'step'
   readonly price: string
   /** Only `applied` is in the files. `offered`: an edit waits for `--accept`. `no-gain`: pairs of trials have rejected it. */
   readonly state: 'applied' | 'offered' | 'by-hand' | 'no-gain'
-  /** `calculated`: `savedMs` is an upper limit. */
-  readonly basis: 'measured' | 'calculated'
-  /** `today` is the source of `beforeMs`, and `recommended` that of `savedMs`, `promisedMs` and `ratio`. */
-  readonly sources: ValueSources
-  /** The remedies that its values assume. */
-  readonly after: readonly string[]
-  readonly beforeMs: number
-  /** Null: the saving is unknown. */
+  /** The mean time that its cause adds on the user's servers, so no remedy saves more. Null: unknown. */
   readonly savedMs: number | null
-  /** Null without a measured gain. */
-  readonly promisedMs: number | null
-  /** Only with `no-gain`: the latency of the test servers with it, divided by that without. */
+  /** The latency of the test servers with it, divided by that without. Absent without a verdict of the trials. */
   readonly ratio?: number
   /** Why it has no measured gain, as a clause. */
   readonly untested?: string

@@ -1,6 +1,11 @@
 /** Size of the tree in production, from `--tree`. It determines the duration of syncs and the heap size. */
-import type { TreeSize } from '../../../harness/measure/run/recovery.ts'
 import type { Workload } from '../../../plan/model/plan.ts'
+
+export interface TreeSize {
+  readonly znodes: number
+  /** Size of each value. */
+  readonly valueBytes: number
+}
 
 /** The tree of the trials, used without `--tree`. */
 export function treeOf({ keyCount, shape }: Pick<Workload, 'keyCount' | 'shape'>): TreeSize {

@@ -7,6 +7,7 @@ import type { Objective } from '../facts/objective.ts'
 import { todaysTrials } from '../trials/survey.ts'
 import { meanOf, type LoggedTrial } from '../trials/trial-log.ts'
 import { madeSettings, trialsWith, type RaceResult } from './race-result.ts'
+import { hasStatedLoad } from '../../../plan/model/plan-traits.ts'
 
 export interface Headroom {
   /** Measured with the recommended configuration at full load. */
@@ -58,7 +59,7 @@ export function headroomOf(tuned: Tuned, objective: Objective, averageWrites: nu
       objective.ratePerSecond === recordedRate(tuned.plan) ? null : objective.ratePerSecond,
       opsPerSecond,
     ),
-    ...rate('recording', productionRate(tuned.plan), opsPerSecond),
+    ...rate('recording', hasStatedLoad(tuned.plan) ? null : productionRate(tuned.plan), opsPerSecond),
   ]
   return { opsPerSecond, writesPerSecond, rates }
 }

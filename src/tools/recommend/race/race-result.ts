@@ -23,8 +23,8 @@ export interface RaceResult {
   readonly bottleneck?: Cause
   /** The share of that trial in which collections stopped a server. Absent without JVMs. */
   readonly gcShare?: number
-  /** The share of each knob in the differences that the model explains, largest first. Null: no wide search has run. */
-  readonly importance: readonly { readonly key: string; readonly share: number }[] | null
+  /** A statistical model has varied many settings together. */
+  readonly hasWideSearch: boolean
   /** The trials that give figures. Empty for a saved result without its journal. */
   readonly trials: readonly LoggedTrial[]
   /** All trials, as the progress has counted them. */

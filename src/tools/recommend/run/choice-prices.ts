@@ -8,7 +8,7 @@ import { TIME_OVER } from '../facts/budget.ts'
 import { comparePrices, type PriceRequest, type PricingContext } from '../race/pairs/price-comparison.ts'
 import { ordinaryRate } from '../race/race-tests.ts'
 import { activitiesOf } from '../space/workload-activities.ts'
-import type { SavedMeasurements } from '../trials/final-measurements.ts'
+import type { SavedMeasurements } from '../trials/saved-measurements.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 
 interface PricingTask {

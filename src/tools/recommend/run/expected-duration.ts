@@ -38,10 +38,8 @@ export function newServersTrialMs(plan: RunPlan): number {
   return TRIAL_OVERHEAD_MS + stateStartMs(plan) + (plan.warmupLimitMs ?? plan.warmupMs) + plan.durationMs
 }
 
-/** Measured on two cores, in the time that the state adds to a start. */
-export const RECOVERY_STARTS = 6
 /** Measured on two cores, in the time of one usual trial. */
-export const TRIAL_TIMES = { calibration: 3, warmJvms: 16, finalMeasurements: 3, choices: 10 }
+export const TRIAL_TIMES = { calibration: 3, warmJvms: 16, choices: 10 }
 /** A trial of a pair is shorter than a usual one. */
 export const PAIRED_SHARE = { builtin: 0.4, apache: 0.65 }
 /** A likely gain also gets the pairs that confirm it. */
@@ -58,13 +56,13 @@ export function pairedTrialMs(plan: RunPlan, task: RecommendTask): number {
 /** The duration of a trial with a crash, a hang and a restart. */
 export function surveyMsOf(plan: RunPlan): number {
   const costs = shownCosts(plan, { measuresCycle: false }).filter((name) => METRICS_OF.failures.includes(name))
-  return TRIAL_OVERHEAD_MS + stateStartMs(plan) + plan.warmupMs + plan.durationMs + costsMs(costs, plan)
+  return TRIAL_OVERHEAD_MS + stateStartMs(plan) + plan.warmupMs + plan.durationMs + costsMs(costs, plan, 'run')
 }
 
-/** The time for one change in peak throughput, which a load close to the capacity adds. It includes the limits of the result. */
+/** The time for one change in peak throughput, which a load close to the capacity adds. */
 export function capacityChangeMs(plan: RunPlan, task: RecommendTask): number {
   const startsMs = task.method.servers === 'kept' ? 2 * newServersTrialMs(plan) : 0
-  return startsMs + TRIALS_EACH * pairedTrialMs(plan, task) + RECOVERY_STARTS * stateStartMs(plan)
+  return startsMs + TRIALS_EACH * pairedTrialMs(plan, task)
 }
 
 export function expectedTrials(candidates: readonly Candidate[]): number {

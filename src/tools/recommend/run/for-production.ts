@@ -1,5 +1,4 @@
 /** The steps of a race for the load of production: today's figures before it, and the remedies at its start. */
-import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { percent } from '../../../base/text/numbers.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
@@ -86,8 +85,6 @@ export async function raceRemedies(
     // An edit can still show a gain or a loss, but its pairs cannot exclude a gain in production.
     if (lacksDelay && judged.outcome === 'no-gain') race.annul(judged, LACKS_DELAY)
   }
-  if (remedies.some(({ remedy, obstacle }) => remedy?.trial === 'copy' && obstacle === undefined))
-    for (let count = 1; count < THRESHOLDS.pairs.verdict; count++) await measure('latency')
   const others = entrants.filter((each) => !remedies.includes(each))
   // The remedies for a known cause change neither elections nor restarts.
   const canAffectFailures =

@@ -12,7 +12,7 @@ import { costTest, RaceTests } from '../race/race-tests.ts'
 import { Race } from '../race/race.ts'
 import type { RaceRow } from '../race/row.ts'
 import { needsShortForm } from '../race/same-code.ts'
-import type { Measured, SavedMeasurements } from '../trials/final-measurements.ts'
+import type { Measured, SavedMeasurements } from '../trials/saved-measurements.ts'
 import { TrialLog, type LoggedTrial, type RunTrial } from '../trials/trial-log.ts'
 import type { CostName } from '../../../harness/measure/costs/cost-metrics.ts'
 

@@ -6,7 +6,6 @@ import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { BenchProgress } from '../../../harness/measure/result/bench-progress.ts'
 import type { DisturbanceLog } from '../../../harness/measure/machine/disturbance-log.ts'
 import type { MachineFinding } from '../../../harness/measure/machine/machine-finding.ts'
-import type { TreeSize } from '../../../harness/measure/run/recovery.ts'
 import type { RunHosts } from '../../../harness/measure/run/run-hosts.ts'
 import type { Threshold } from '../../../harness/measure/result/threshold.ts'
 import type { Candidate } from '../candidates/candidate.ts'
@@ -21,10 +20,10 @@ import type { SettingValues } from '../facts/settings.ts'
 import type { RaceRow } from '../race/row.ts'
 import type { HeldMembers } from '../space/held-knobs.ts'
 import type { SearchSpace } from '../space/search-space.ts'
-import type { Measurements } from '../trials/final-measurements.ts'
 import type { LoggedTrial, RunTrial, TrialRequest } from '../trials/trial-log.ts'
 import type { Calculate } from '../search/search-model.ts'
 import type { TrialMethod } from '../../../harness/trial/trial-method.ts'
+import type { TreeSize } from '../facts/tree-size.ts'
 
 export interface RecommendTask {
   readonly facts: RecommendFacts
@@ -123,8 +122,6 @@ export interface RecommendOptions {
   readonly onCalibration?: (progress: BenchProgress) => void
   /** The progress of the comparison for a security target, or for the open choices. */
   readonly onPricing?: (step: PricingStep) => void
-  /** Progress of the measurements after the search. */
-  readonly onFinalMeasurement?: (progress: BenchProgress) => void
   /** The journal cannot be written any more. The search goes on, but cannot be resumed from there. */
   readonly onUnsaved?: (error: ZktuneError) => void
   readonly onLeftBehind?: (error: Error) => void
@@ -132,7 +129,6 @@ export interface RecommendOptions {
   readonly onNewJvms?: (text: string) => void
   /** The machines of a plan with hosts. */
   readonly hosts?: RunHosts
-  /** Tests pass fakes. */
+  /** Tests pass a fake. */
   readonly run?: RunTrial
-  readonly measurements?: Measurements
 }

@@ -132,7 +132,7 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
     startFailure,
     ...(first?.bottleneck && { bottleneck: first.bottleneck }),
     ...(first?.gcShare !== undefined && { gcShare: first.gcShare }),
-    importance: isWide ? await model.calculated(() => model.importance) : null,
+    hasWideSearch: isWide,
     trials: log.valid,
     trialCount: log.count,
     spentTrials: budget.spent,

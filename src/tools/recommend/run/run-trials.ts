@@ -22,15 +22,9 @@ import { treeOf } from '../facts/tree-size.ts'
 import { headroomOf, isGeneratorFull } from '../race/headroom.ts'
 import { hasWorked, madeSettings, searchTrialsOf, trialsWith } from '../race/race-result.ts'
 import { changedPlan } from '../trials/configured-plan.ts'
-import {
-  MEASUREMENTS,
-  runFinalMeasurements,
-  SavedMeasurements,
-  type FinalMeasurements,
-  type FinalMeasurementsOptions,
-} from '../trials/final-measurements.ts'
+import { SavedMeasurements } from '../trials/saved-measurements.ts'
 import { Journal } from '../trials/journal.ts'
-import { crowdingOf, readRecord, valuesOf, type LoggedTrial } from '../trials/trial-log.ts'
+import { crowdingOf, readRecord, valuesOf } from '../trials/trial-log.ts'
 import { priceChoices } from './choice-prices.ts'
 import { expectedTrialMs, shownCosts } from './expected-duration.ts'
 import { raceAdvice } from './race-advice.ts'
@@ -43,7 +37,6 @@ import {
   checkTrials,
   deadlineOf,
   runTrialStages,
-  withRepairs,
   type StageContext,
   type TrialFindings,
 } from './trial-stages.ts'
@@ -99,7 +92,6 @@ class RecommendationRun implements Record<StageName, StageWork> {
   #found: TrialFindings | null = null
   /** The end of the budget, by `performance.now()`. The trials count their own time, so that a resumed run repeats their requests. */
   #endMs = Infinity
-  #afterwards: FinalMeasurements | null = null
   /** Null until a stage has added to the evidence of the trials. */
   #evidence: TrialEvidence | null = null
 
@@ -139,38 +131,10 @@ class RecommendationRun implements Record<StageName, StageWork> {
     this.#endMs =
       scopeOf(task) === 'none' ? -Infinity : Math.min(performance.now() + found.leftMs, deadlineOf(this.#context))
     this.#findings = {
-      hasChanges: listedChanges(advised(this.#inputs(null))).length > 0,
+      hasChanges: listedChanges(advised(this.#inputs())).length > 0,
       hasSearched: searchTrialsOf(found.race).length > 0 && hasWorked(found.race),
       surveyMs: found.today?.survey?.tookMs ?? 0,
     }
-  }
-
-  async limits(leftMs: () => number): Promise<void> {
-    const { task, options, servers } = this.#context
-    const { race, starting } = this.#trials
-    const { signal, hosts } = options
-    await servers.keepOnly([])
-    this.#afterwards = await runFinalMeasurements(
-      {
-        plan: withRepairs(changedPlan(starting, madeSettings(race)), task),
-        tree: task.statedTree ?? treeOf(task.plan.workload),
-        tolerate: task.tolerate,
-        constraints: task.constraints,
-        cores: task.host.cores,
-        measuresSaturation: task.method.measuresSaturation,
-        pricesSecurity: task.facts.startFile !== null && task.todayPlan === undefined,
-      },
-      this.#saved,
-      options.measurements ?? MEASUREMENTS,
-      {
-        signal,
-        ...timeKeeper(leftMs, race.trials),
-        onProgress: (progress) => options.onFinalMeasurement?.(progress),
-        onLeftBehind: (error) => options.onLeftBehind?.(error),
-        ...(hosts && { hosts }),
-        ...(servers.opens && { opens: servers.opens }),
-      },
-    )
   }
 
   async advice(leftMs: () => number): Promise<void> {
@@ -202,7 +166,7 @@ class RecommendationRun implements Record<StageName, StageWork> {
       ...(choice.builtinBaseline && { builtinBaseline: atLevel(choice.builtinBaseline, level) }),
     }))
     const hasServers = checkTrials(plan, leftMs, this.#context).servers !== undefined
-    if (choices.length === 0 || race.importance !== null || !hasServers) return
+    if (choices.length === 0 || race.hasWideSearch || !hasServers) return
     const task = { baseline: plan, choices, opsPerSecond: headroom?.opsPerSecond ?? null, leftMs }
     const priced = await priceChoices(task, this.#saved, this.#context)
     this.#evidence = { ...evidence, results: { ...evidence.results, choices: priced } }
@@ -229,12 +193,12 @@ class RecommendationRun implements Record<StageName, StageWork> {
     return this.#endMs === -Infinity ? 0 : this.#endMs - performance.now()
   }
 
-  #inputs(afterwards = this.#afterwards): DecisionInputs<TrialEvidence> {
+  #inputs(): DecisionInputs<TrialEvidence> {
     const { task, options, servers } = this.#context
     const found = this.#trials
     const { level } = this.#load
     const results = {
-      ...resultsOf(task, { ...found, afterwards, servers }),
+      ...resultsOf(task, found, servers),
       ...findingFields(options.machineFindings ?? [], usualShare(found.race.trials.map(crowdingOf))),
       ...(level && { calibrationEnd: level.end }),
       ...(this.#targetPrices.length > 0 && { targetPrices: this.#targetPrices }),
@@ -282,12 +246,8 @@ function measuredProposals(
   return [pins, ...limits.map((limit) => limitParts(limit, facts))].map((parts) => proposalOf(parts, facts.server))
 }
 
-interface Measured extends TrialFindings, Pick<TrialResults, 'afterwards'> {
-  readonly servers: TrialServers
-}
-
-function resultsOf(task: RecommendTask, measured: Measured): TrialResults {
-  const { starting, objective, today, race, afterwards, servers } = measured
+function resultsOf(task: RecommendTask, found: TrialFindings, servers: TrialServers): TrialResults {
+  const { starting, objective, today, race } = found
   const { plan } = starting
   const { transfer, seed, budget, statedTree } = task
   const headroom = transfer && headroomOf({ plan, race }, objective, task.averageWrites)
@@ -305,9 +265,7 @@ function resultsOf(task: RecommendTask, measured: Measured): TrialResults {
     ...(today && { today }),
     race,
     tree: statedTree ?? treeOf(task.plan.workload),
-    ...(task.averageWrites === null ? {} : { averageWrites: task.averageWrites }),
     ...(task.tolerate === null ? {} : { tolerate: task.tolerate }),
-    afterwards,
     ...(isGeneratorFull({ plan, race }) && { isGeneratorFull: true }),
     ...(headroom ? { headroom } : {}),
     ...(warmJvms ? { warmJvms } : {}),
@@ -316,18 +274,8 @@ function resultsOf(task: RecommendTask, measured: Measured): TrialResults {
   }
 }
 
-/** The limits for the final measurements. Each takes about as long as two trials. */
-function timeKeeper(
-  leftMs: () => number,
-  trials: readonly LoggedTrial[],
-): Pick<FinalMeasurementsOptions, 'hasTime' | 'deadline'> {
-  if (leftMs() === Infinity) return { hasTime: () => true }
-  const neededMs = (2 * trials.reduce((sum, { tookMs }) => sum + tookMs, 0)) / Math.max(1, trials.length)
-  return { hasTime: () => neededMs <= leftMs(), deadline: AbortSignal.timeout(Math.max(0, Math.floor(leftMs()))) }
-}
-
 /** From the trials of the recommended configuration that no other program has slowed down. */
-function timesOf({ race, afterwards }: TrialResults): MeasuredTimes {
+function timesOf({ race }: TrialResults): MeasuredTimes {
   const quiet = { ...race, trials: race.trials.filter((trial) => crowdingOf(trial) === undefined) }
   // The sides of the race pause each other, which is no stall of a server.
   const stalls = valuesOf(
@@ -337,7 +285,6 @@ function timesOf({ race, afterwards }: TrialResults): MeasuredTimes {
   const gaps = valuesOf(quiet.trials, FAILOVER_METRIC)
   return {
     stallMs: stalls.length === 0 ? null : Math.max(...stalls) / 1_000,
-    recovery: afterwards?.recovery.kind === 'measured' ? afterwards.recovery.value : null,
     failoverMs: gaps.length === 0 ? null : Math.max(...gaps),
   }
 }

@@ -1,7 +1,6 @@
 /** The stages of a recommendation, in their order. The opening estimate, the reserves of a time budget and the time left all follow from this list. */
 import { sum } from 'simple-statistics'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
-import { stateStartMs } from '../../../plan/model/state-time.ts'
 import { needsCalibration } from '../../../plan/workload/full-load.ts'
 import { needsPairs, type Candidate } from '../candidates/candidate.ts'
 import { entrantsOf } from '../candidates/entrants.ts'
@@ -13,7 +12,6 @@ import {
   newServersTrialMs,
   PAIRED_SHARE,
   pairedTrialMs,
-  RECOVERY_STARTS,
   surveyMsOf,
   TRIAL_TIMES,
 } from './expected-duration.ts'
@@ -22,7 +20,7 @@ import { rehearsalMsOf } from './rehearsal-time.ts'
 import { pricedTargets } from './target-price.ts'
 import { scopeOf } from './time-plan.ts'
 
-export type StageName = 'prices' | 'calibration' | 'trials' | 'limits' | 'advice' | 'choices' | 'rehearsal'
+export type StageName = 'prices' | 'calibration' | 'trials' | 'advice' | 'choices' | 'rehearsal'
 
 /** The facts on which the later stages depend. They are a forecast until the trials have ended. */
 export interface Findings {
@@ -65,15 +63,6 @@ export const STAGES: readonly Stage[] = [
   },
   { name: 'trials', applies: () => true, expectedMs: (task, { surveyMs }) => surveyMs + raceMs(task) },
   {
-    name: 'limits',
-    applies: (_, { hasSearched }) => hasSearched,
-    // The time of a restart needs new servers, and a leader that sends its whole tree.
-    expectedMs: (task) =>
-      task.method.measuresSaturation
-        ? TRIAL_TIMES.finalMeasurements * expectedTrialMs(task.plan, task)
-        : RECOVERY_STARTS * stateStartMs(task.plan),
-  },
-  {
     name: 'advice',
     applies: () => true,
     expectedMs: adviceMs,
@@ -82,7 +71,7 @@ export const STAGES: readonly Stage[] = [
   },
   {
     name: 'choices',
-    applies: (task, { hasSearched }) => hasSearched && task.method.measuresSaturation && task.facts.startFile === null,
+    applies: (task, { hasSearched }) => hasSearched && task.method.pricesChoices && task.facts.startFile === null,
     expectedMs: (task) => TRIAL_TIMES.choices * expectedTrialMs(task.plan, task),
   },
   {

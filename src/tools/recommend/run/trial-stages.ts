@@ -15,7 +15,7 @@ import { changedKeys, ConfigurationSpace, type Configuration } from '../space/co
 import { fasterLog } from '../space/disk-bounds.ts'
 import { withSettings, type StartingPlan } from '../trials/configured-plan.ts'
 import { ensembleTrials } from '../trials/ensemble-trials.ts'
-import type { SavedMeasurements } from '../trials/final-measurements.ts'
+import type { SavedMeasurements } from '../trials/saved-measurements.ts'
 import type { Journal } from '../trials/journal.ts'
 import { isBusy, todaysFigures, todaysTrials } from '../trials/survey.ts'
 import type { CostTest } from '../trials/tests.ts'

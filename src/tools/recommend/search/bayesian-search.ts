@@ -63,7 +63,6 @@ const CLIMB_SHARE = 0.4
 /** Step size of the local search, which shrinks from the first value to the last. */
 const STEP_FIRST = 0.2
 const STEP_LAST = 0.017
-const IMPORTANCE_STEPS: readonly number[] = [0, 0.25, 0.5, 0.75, 1]
 /** Length scale of the failure model, in coordinate units. */
 const LABEL_LENGTH = 0.7
 /** Configurations with a lower probability of success are only tried when there is nothing else. */
@@ -130,31 +129,6 @@ export class BayesianSearch {
   /** The prediction for a full-length trial; null without enough data. */
   predict(history: readonly Observation[], point: Point): Prediction | null {
     return this.#process(history)?.predict(point) ?? null
-  }
-
-  /**
-   * How much each dimension alone changes the prediction, averaged over the tried configurations: the variance over the values of the
-   * dimension, as a share of the sum over all dimensions. All 0 without data.
-   */
-  importance(history: readonly Observation[]): readonly number[] {
-    const process = this.#process(history)
-    const { dimensions } = this.#space
-    if (process === null) return dimensions.map(() => 0)
-    const variances = dimensions.map((dimension, index) => {
-      const values = dimension.kind === 'number' ? IMPORTANCE_STEPS : [...Array(dimension.count).keys()]
-      const spreads = history.map(({ point }) => {
-        const means = values.map((value) => {
-          const other = Float64Array.from(point)
-          other[index] = value
-          return process.predict(this.#space.snap(other)).mean
-        })
-        const mean = means.reduce((sum, each) => sum + each, 0) / means.length
-        return means.reduce((sum, each) => sum + (each - mean) ** 2, 0) / means.length
-      })
-      return spreads.reduce((sum, spread) => sum + spread, 0) / spreads.length
-    })
-    const total = variances.reduce((sum, variance) => sum + variance, 0)
-    return variances.map((variance) => (total === 0 ? 0 : variance / total))
   }
 
   #screeningPoints(): readonly Point[] {

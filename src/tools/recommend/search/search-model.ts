@@ -108,14 +108,6 @@ export class SearchModel {
     })
   }
 
-  get importance(): readonly { readonly key: string; readonly share: number }[] {
-    const keys = [...this.#input.space.start.keys()]
-    return this.#search
-      .importance(this.#history)
-      .map((share, at) => ({ key: keys[at] ?? '', share }))
-      .sort((one, other) => other.share - one.share)
-  }
-
   #configurationOf(index: number): Configuration {
     return this.#input.log.records[index]?.configuration ?? this.#input.space.start
   }

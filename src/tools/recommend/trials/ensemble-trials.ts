@@ -25,6 +25,7 @@ import { latencyMetrics } from './latency-metrics.ts'
 import { withShortLists } from './short-lists.ts'
 import type { RunTrial, TrialCheck, TrialOutcome, TrialRequest } from './trial-log.ts'
 import type { TrialServers } from '../../../harness/trial/trial-servers.ts'
+import { rangeMetrics } from './range-metrics.ts'
 
 /** The load of the starting plan measures the objective. */
 interface EnsembleTrialOptions extends StartingPlan {
@@ -91,6 +92,8 @@ export function ensembleTrials(options: EnsembleTrialOptions): RunTrial {
         // Limits for latency and throughput belong to the load of the search.
         constraints: isAtObjective(request) ? constraints : constraints.filter(({ figure }) => figure === 'errors'),
         costs,
+        // A single crash or restart varies too much.
+        effort: request.check?.known?.test === 'failures' ? 'run' : 'trial',
         giveUp,
         readFacts: copyFacts,
         lengthShare: fraction,
@@ -210,7 +213,11 @@ function outcomeOf(trial: Trial, share: number): TrialOutcome {
       const { breakdown, plan } = trial.result
       return {
         kind: 'measured',
-        metrics: { ...trial.metrics, ...(plan.production && breakdown && latencyMetrics(breakdown)) },
+        metrics: {
+          ...trial.metrics,
+          ...rangeMetrics(costs),
+          ...(plan.production && breakdown && latencyMetrics(breakdown)),
+        },
         steady: trial.health.steady,
         bottleneck: { cause, setting, ...(reachedLimits && { reachedLimits }) },
         ...(gcShare !== undefined && { gcShare }),

@@ -22,7 +22,7 @@ export interface Latencies {
 export const CAPACITY = 'all.opsPerSecond'
 export const LATENCY_METRICS = [IN_SERVER.write, IN_SERVER.read, ...STAGES.map(stageMetric)]
 
-export function latenciesOf({ write, read }: Pick<Breakdown, 'write' | 'read'>): Latencies {
+function latenciesOf({ write, read }: Pick<Breakdown, 'write' | 'read'>): Latencies {
   return {
     write: stagesOf(write),
     readMs: read?.meanMs ?? 0,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { overlaidPlan } from '../../../../src/plan/steps/plan-overlay.ts'
 import { openEnsemble } from '../../../../src/harness/ensemble/open-ensemble.ts'
-import { settledServers } from '../../../../src/harness/measure/run/recovery.ts'
+import { settledServers } from '../../../../src/harness/measure/run/server-return.ts'
 import { Run } from '../../command-line.ts'
 import { readPlan } from '../../../../src/library/plan/planner.ts'
 

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
+import { planWith } from '../../../tools/recommend/synthetic.ts'
 import type { TrialResults } from '../../../../src/tools/recommend/decision/evidence.ts'
 import { markdownText } from '../../../../src/report/document/markdown.ts'
 import { outlookTable } from '../../../../src/report/recommend/screen/outlook-table.ts'
 import {
   predictionOf,
-  scaledFromProduction,
   untestedFigure,
   type Prediction,
 } from '../../../../src/tools/recommend/decision/outlook/prediction.ts'
@@ -31,8 +31,13 @@ test.each([
 })
 
 test('keeps the values of the test servers out of the table for your servers', () => {
-  const figures = [scaledFromProduction(read(463)), untestedFigure('write.inServer', 46_000)]
-  const text = markdownText(outlookTable({ changes: [], sizes: [], figures }, 'all', {} as TrialResults))
+  const figures = [
+    { ...read(463), sources: { today: 'production', recommended: 'calculated' } } as const,
+    untestedFigure('write.inServer', 46_000),
+  ]
+  const text = markdownText(
+    outlookTable({ changes: [], sizes: [], figures }, 'all', { plan: planWith('') } as TrialResults),
+  )
   const [yours, ofTests] = text.split('| test servers |')
   expect(yours).toMatch(/^\| your servers \|[^]*\| 0\.9 ms \| 0\.5 ms \| -50 %, calculated \|\s*$/)
   expect(ofTests).toContain('| write latency | 46 ms | not measured |')

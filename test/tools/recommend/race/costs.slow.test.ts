@@ -136,7 +136,7 @@ test('a CPU limit answers the question about the cores, and a higher one is offe
   expect([screen, full.screen].map((text) => text.includes('can gain more on your nodes'))).toEqual([false, true])
 })
 
-test('a tiny heap races without another collector, and a crowded screen keeps the interval of its offers', async () => {
+test('a tiny heap races without another collector, and its offer has the interval', async () => {
   const config = fileURLToPath(new URL('../../../../bench/deployments/pulsar-chart/zookeeper.yaml', import.meta.url))
   const { screen, recommendation } = await raced(
     [],
@@ -144,9 +144,7 @@ test('a tiny heap races without another collector, and a crowded screen keeps th
     { ...APACHE, config },
   )
   const offer = recommendation.proposals.find(({ name }) => name === 'heap-for-speed') ?? expect.unreachable()
-  expect(JSON.stringify(editItem(offer, null, { label: 'name', detail: 'question' }))).toMatch(
-    /Throughput \+[\d.]+\s% to \+\d+/,
-  )
+  expect(JSON.stringify(editItem(offer, null, { label: 'name' }))).toMatch(/interval \+[\d.]+\s% to \+\d+/)
   expect(screen).not.toContain('ParallelGC')
 })
 

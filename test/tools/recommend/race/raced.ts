@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { onTestFinished } from 'vitest'
 import { OutputFolder } from '../../../../src/base/io/output-folder.ts'
-import { ZktuneError } from '../../../../src/base/kernel/errors.ts'
 import type { Disk } from '../../../../src/base/kernel/ports.ts'
 import { Prng } from '../../../../src/base/kernel/prng.ts'
 import type { BottleneckCause } from '../../../../src/harness/measure/result/bench-result.ts'
@@ -90,8 +89,6 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
   }
   const planned = taskOf({ request, facts, proposals: propose(facts) }, host).task
   const task = withCandidates({ ...planned, plan: onOwnServers(planned.plan) }, request)
-  const refuse = () => Promise.reject(new ZktuneError('NotSupported', { where: 'test', what: 'no servers', mend: '' }))
-  const measurements = { recovery: refuse, losses: refuse, saturation: refuse }
 
   const race = async ({
     effects = {},
@@ -158,7 +155,7 @@ export async function racing(own: readonly string[], flags: RecommendFlags = {})
     }
     const inputs = await runTrials(
       { ...task, seed },
-      { disk, folder: '/advice', session: {}, signal, keep: false, run, measurements },
+      { disk, folder: '/advice', session: {}, signal, keep: false, run },
     )
     const recommendation = concluded(inputs) as MeasuredRecommendation
     return {

@@ -3,7 +3,6 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { adviceHeadline } from '../../../report/recommend/advice-headline.ts'
 import { RealDisk } from '../../../../src/base/io/real-disk.ts'
-import { stated } from '../../../../src/config/production/production.ts'
 import { USED_CAPACITY } from '../../../../src/harness/measure/result/metric.ts'
 import type { Metrics } from '../../../../src/harness/trial/trial.ts'
 import type { Caller } from '../../../../src/library/call/caller.ts'
@@ -21,7 +20,6 @@ import { KNOWN_CHANGES } from '../../../../src/tools/recommend/candidates/known-
 import { propose } from '../../../../src/tools/recommend/decision/fact-proposals.ts'
 import { outcomesOf, type Observation } from '../../../../src/tools/recommend/decision/outlook/outcome.ts'
 import { predictionOf } from '../../../../src/tools/recommend/decision/outlook/prediction.ts'
-import { rankedRemedies } from '../../../../src/tools/recommend/decision/outlook/ranked-remedies.ts'
 import { listedChanges } from '../../../../src/tools/recommend/decision/proposal.ts'
 import type { RehearsedChanges } from '../../../../src/tools/recommend/decision/recommendation.ts'
 import type { Remedy } from '../../../../src/tools/recommend/decision/remedy.ts'
@@ -122,14 +120,13 @@ async function measured({ config, from, output }: Inputs, copy: Copy, accept: st
 describe('--quick', () => {
   test('ranks the remedies by the most that they can save, and applies none', async () => {
     expect(await quick(slowInputs({ roundTripMs: 30, syncMs: 8 }))).toMatchObject([
-      { name: 'other-leader', state: 'by-hand', basis: 'calculated', savedMs: near(50), promisedMs: null },
+      { name: 'other-leader', state: 'by-hand', savedMs: near(50) },
       {
         name: 'faster-disk',
         state: 'by-hand',
         savedMs: near(8),
-        sources: { today: 'production', recommended: 'calculated' },
       },
-      { name: 'joined-writes', savedMs: null, sources: { recommended: 'not-measured' } },
+      { name: 'joined-writes', savedMs: null },
     ])
   })
 
@@ -180,18 +177,10 @@ describe('the remedies for pauses', () => {
     expect(remedies.some(({ name }) => name === 'metrics-queue')).toBe(isNamed)
   })
 
-  test.each([
-    ['matches', 2, near(2.3)],
-    ['differs', 2, null],
-    ['matches', 90, null],
-  ])(
-    'get a prediction from a copy that %s and syncs in %d ms only if it is like production and faster',
-    async (verdict, sync, promisedMs) => {
-      const found = await measured(paused('G1'), () => ({ sync }))
-      const recommendation = { ...found, today: { ...found.today, copy: { verdict } } }
-      expect(rankedRemedies(recommendation)).toMatchObject([{ name: 'shorter-pauses', promisedMs }])
-    },
-  )
+  test('get no measured gain, because the test servers lack the pauses', async () => {
+    const { remedies = [], tried } = await measured(paused('G1'), () => ({ sync: 2 }))
+    expect([remedies.map(({ name, ratio }) => [name, ratio]), tried]).toEqual([[['shorter-pauses', undefined]], [null]])
+  })
 })
 
 test('endless snapshots lose their low snapCount', async () => {
@@ -300,7 +289,7 @@ test('a new row of the table reaches the trials, the screen and the JSON', async
   const found = await measured(slowInputs({ syncMs: 20 }), (has) => ({ sync: has('preAllocSize') ? 10 : 20 }))
   expect(found.tried).toContain('small-steps')
   expect(screenText(found)).toMatch(
-    /small-steps \(recommended\): preAllocSize=4096.*11 instead of 21 ms.*grows more often/,
+    /small-steps \(recommended\): preAllocSize=4096.*takes 4\d % less time.*grows more often/,
   )
   const { remedies, differences, rows } = publishedTrials(found)
   expect(remedies?.[0]).toMatchObject({ name: 'small-steps', state: 'applied', cause: 'slow-disk' })
@@ -340,7 +329,9 @@ describe('the trials of remedies', () => {
     const found = await withoutDelay()
     const [first = '', rest] = markdownText(savedRecommendationDocument(found, null, '', true)).split('<details>')
     expect(first.match(/remove `flushDelay`/g)).toHaveLength(1)
-    expect(first).toMatch(/Gain on the test servers: write latency -95 %.*## Your servers.*\| write latency/s)
+    expect(first).toMatch(
+      /Gain on the test servers: write latency -95 %.*saves at most.*\| test servers.*\| write latency/s,
+    )
     expect(first).not.toContain('Your servers: Without the delay')
     expect(first).not.toContain('| heap')
     expect(rest).toContain('| heap')
@@ -365,7 +356,11 @@ describe('the trials of remedies', () => {
     const found = await measured(slowInputs({ batchMs: 16 }, {}, DELAY), (has) =>
       has('flushDelay') ? { logWait: waitsMs[count++ % 3] ?? 0 } : { logWait: 14, read: 9 },
     )
-    expect(found.remedies?.[0]).toMatchObject({ name: 'no-flush-delay', request: 'read', basis: 'measured' })
+    expect(found.remedies?.[0]).toMatchObject({
+      name: 'no-flush-delay',
+      request: 'read',
+      ratio: expect.any(Number) as unknown,
+    })
     expect(screenText(found)).not.toMatch(/(a write takes|write latency) [\d.]+ instead/)
   })
 
@@ -390,7 +385,7 @@ describe('the trials of remedies', () => {
     expect(commandAfter({ hasOnlyGaps: true })).toBeNull()
   })
 
-  test('undo a harmful delay without a search, and predict the latency of production', async () => {
+  test('undo a harmful delay without a search, and give the latency of the test servers', async () => {
     const { edits, race, predictions, today } = await measured(
       slowInputs({ batchMs: 16, roundTripMs: 1.5 }, {}, DELAY),
       (has) => (has('flushDelay') ? {} : { logWait: 14 }),
@@ -400,8 +395,8 @@ describe('the trials of remedies', () => {
     expect(predictions?.slice(0, 3)).toMatchObject([
       {
         metric: 'write.inServer',
-        today: expect.closeTo(19_150, -2) as unknown,
-        promised: expect.closeTo(3_200, -3) as unknown,
+        today: expect.closeTo(14_600, -3) as unknown,
+        promised: expect.closeTo(700, -2) as unknown,
         effect: 'better',
       },
       { metric: 'read.inServer', effect: 'same' },
@@ -427,8 +422,8 @@ describe('the trials of remedies', () => {
     }))
     expect(tried).toEqual([null, 'other-leader', 'other-leader and faster-disk'])
     expect(remedies?.slice(0, 2)).toMatchObject([
-      { name: 'other-leader', state: 'by-hand', promisedMs: near(18.3) },
-      { name: 'faster-disk', after: ['other-leader'], beforeMs: near(18.3), promisedMs: near(11.3) },
+      { name: 'other-leader', state: 'by-hand', ratio: expect.closeTo(18.1 / 58.1, 1) as unknown },
+      { name: 'faster-disk', ratio: expect.closeTo(11.1 / 18.1, 1) as unknown },
     ])
     expect(predictions?.[0]).toMatchObject({ metric: 'write.inServer', effect: 'same' })
   })
@@ -440,7 +435,7 @@ describe('the trials of remedies', () => {
     const { remedies, edits } = await measured(slowInputs(SLOW_DISK), (has) =>
       has('faster-disk') ? { sync: 1 } : { sync: 15, logWait: has('flushDelay') ? ms : 12 },
     )
-    expect(remedies?.slice(0, 2)).toMatchObject([{ name: 'faster-disk' }, { name: 'group-commit', state, after: [] }])
+    expect(remedies?.slice(0, 2)).toMatchObject([{ name: 'faster-disk' }, { name: 'group-commit', state }])
     expect(edits).toEqual(expected)
   })
 
@@ -450,14 +445,15 @@ describe('the trials of remedies', () => {
     const { remedies } = await measured(slowInputs(SLOW_DISK), (has) => ({
       sync: has('faster-disk') ? noisyMs() : 15,
     }))
-    expect(remedies?.[0]).toMatchObject({ name: 'faster-disk', state: 'by-hand', promisedMs: null })
+    expect(remedies?.[0]).toMatchObject({ name: 'faster-disk', state: 'by-hand' })
+    expect(remedies?.[0]?.ratio).toBeUndefined()
     expect(remedies?.[0]?.untested).toContain('varied')
   })
 
   test('predict nothing if the test servers lack the delay', async () => {
     const { remedies, tried } = await measured(slowInputs({}, { 1: { writesPerSecond: 900, threadMs: 5 } }), () => ({}))
     expect([remedies, tried]).toMatchObject([
-      [{ name: 'even-connections', basis: 'calculated', promisedMs: null }],
+      [{ name: 'even-connections', untested: expect.stringContaining('delay') as unknown }],
       [null],
     ])
   })
@@ -488,21 +484,9 @@ describe('the trials of remedies', () => {
   })
 })
 
-test.each([
-  [3.5, 100, ['kept', 'better']],
-  [21, 100, ['open', 'kept']],
-  [40, 100, ['open', 'missed']],
-  [3.5, 10, ['open', 'open']],
-])('writes of %d ms at %d/s judge predictions of 3 ms by hand and 20 ms by the files as %j', (ms, rate, verdicts) => {
+test('a latency of the test servers is no prediction for production', () => {
   const predictions = [predictionOf({ metric: 'write.inServer', before: 40_000, after: 20_000 })]
-  const remedies = [{ name: 'faster-disk', state: 'by-hand', request: 'write', beforeMs: 40, promisedMs: 3 } as Remedy]
-  const production = { writesPerSecond: stated(100, '') }
-  const recent = { writesPerSecond: stated(rate, ''), writeLatencyMs: stated(ms, '') }
-  const outcomes = outcomesOf({ predictions, remedies, production, provision: null }, {
-    recent,
-    isRolledOut: true,
-  } as Observation)
-  expect(outcomes.map(({ verdict }) => verdict)).toEqual(verdicts)
+  expect(outcomesOf({ predictions, production: {}, provision: null }, {} as Observation)).toEqual([])
 })
 
 test('lint does not repeat the remedy for a long flush delay', async () => {

@@ -3,13 +3,10 @@ import { endingOf } from '../../../../tools/recommend/decision/ending.ts'
 import { lintParts } from '../../../../tools/recommend/decision/fact-proposals.ts'
 import { outlookOf } from '../../../../tools/recommend/decision/outlook/outlook.ts'
 import {
-  scaledFromProduction,
   sourcesOfSize,
   type OutlookSize,
   type Prediction,
 } from '../../../../tools/recommend/decision/outlook/prediction.ts'
-import { hasOwnLatencies } from '../../../../tools/recommend/decision/outlook/promised-latency.ts'
-import { sourcedRemedy } from '../../../../tools/recommend/decision/outlook/ranked-remedies.ts'
 import { sourceOfPrice, sourceOfRow } from '../../../../tools/recommend/decision/outlook/value-source.ts'
 import { awaitingConsent, proposalOf } from '../../../../tools/recommend/decision/proposal.ts'
 import type { Recommendation } from '../../../../tools/recommend/decision/recommendation.ts'
@@ -145,7 +142,7 @@ function upgradedHead(saved: SavedHead, differences: readonly ListedChange[]): P
     ...saved,
     schemaVersion: 2,
     latency,
-    remedies: remedies.map((remedy) => sourcedRemedy(remedy, latency)),
+    remedies,
     predictions: predictions.map((figure) => withSources(figure, latency)),
     outlook: {
       ...outlook,
@@ -162,7 +159,10 @@ function withSources(figure: Unsourced<Prediction>, latency: Recommendation['lat
     ...figure,
     sources: { today: source, recommended: figure.isUntested ? 'not-measured' : source },
   }
-  return isInServer(figure.metric) && hasOwnLatencies(latency) ? scaledFromProduction(known) : known
+  if (!isInServer(figure.metric) || !latency || latency.gap === 'one-total') return known
+  // Up to release 0.11.0, the ratio of the trials scaled the latency of production.
+  const scaled = figure.promised === figure.today ? 'production' : 'calculated'
+  return { ...figure, sources: { today: 'production', recommended: figure.isUntested ? 'not-measured' : scaled } }
 }
 
 function ruledChanges({ derived, mends }: SavedAdvice | SavedTrials): readonly ListedChange[] {

@@ -28,7 +28,7 @@ import {
   type RowCost,
 } from '../../../../tools/recommend/race/row.ts'
 import { SEARCH_OFFER } from '../../../../tools/recommend/search/wide-search.ts'
-import type { Measured } from '../../../../tools/recommend/trials/final-measurements.ts'
+import type { Measured } from '../../../../tools/recommend/trials/saved-measurements.ts'
 import { CAPACITY } from '../../../../tools/recommend/trials/latency-metrics.ts'
 import type { MetricEffect } from '../../../../tools/recommend/trials/metric-effect.ts'
 import { MEDIANS, type TestName } from '../../../../tools/recommend/trials/tests.ts'

@@ -6,6 +6,8 @@ import { METRICS_OF } from '../../trials/tests.ts'
 import { isBeyond, type BeforeAndAfter } from '../../trials/worth.ts'
 import { gainOfAdvice } from '../whole-advice.ts'
 import { predictionOf, unitOf, type Prediction } from './prediction.ts'
+import type { Metrics } from '../../../../harness/trial/trial.ts'
+import { rangeIn } from '../../trials/range-metrics.ts'
 
 export const COST_METRICS = [...new Set([...METRICS_OF.failures, ...Object.keys(THRESHOLDS.prices)])]
 
@@ -28,4 +30,18 @@ function verdictOn(estimate: BeforeAndAfter, { pairs, effects }: RaceRow): Predi
   const limit = THRESHOLDS.prices[metric] ?? (unitOf(metric) === 'bytes' ? THRESHOLDS.markedSize : undefined)
   if (isBeyond(estimate, limit) || (after > before && isLongerByLog(metric, pairs))) return 'worse'
   return effects.find((each) => each.metric === metric)?.verdict ?? 'open'
+}
+
+/** @param pairs the trials of the figure */
+export function withRanges(
+  figure: Prediction,
+  pairs: readonly Record<'without' | 'withChange', Metrics>[],
+): Prediction {
+  const [today, promised] = (['without', 'withChange'] as const).map((side) =>
+    rangeIn(
+      pairs.map((pair) => pair[side]),
+      figure.metric,
+    ),
+  )
+  return today && promised ? { ...figure, ranges: { today, promised } } : figure
 }

@@ -1,16 +1,12 @@
 /** The predictions of a recommendation beside the figures of the servers after its rollout. */
 import { DAY_SECONDS } from '../../../../base/kernel/units.ts'
 import type { Arrival } from '../../../../advice/explain/arrival.ts'
-import { requestsPerSecond } from '../../../../config/production/derived-figures.ts'
-import { isSameLatency } from '../../../../config/production/latency/breakdown.ts'
 import { factsFrom, stated, type Facts } from '../../../../config/production/production.ts'
 import type { FactChange } from '../../../../config/production/record-diff.ts'
 import { diskDemand, liveHeapPerServer, transactionBytesIn, treeIn } from '../../../../advice/sizing/demand.ts'
 import type { Provision } from '../../../../advice/sizing/provision.ts'
-import { IN_SERVER } from '../../../../harness/measure/result/metric.ts'
 import { isInServer } from '../../trials/metric-effect.ts'
-import type { Remedy } from '../remedy.ts'
-import { isUnclearLatency, predictionOf, type Prediction } from './prediction.ts'
+import { isUnclearLatency, type Prediction } from './prediction.ts'
 import { snapshotBytesOf } from '../../../../advice/sizing/snapshot-model.ts'
 
 export interface AdviceCheck {
@@ -33,28 +29,13 @@ export interface Outcome extends Prediction {
   readonly verdict: 'kept' | 'better' | 'missed' | 'open' | 'unobserved'
   /** The reason for `open` and `unobserved`. */
   readonly lacks: Lack | null
-  /** The remedy outside the files that the promise assumes. */
-  readonly remedy?: string
 }
 
-export type Lack =
-  | 'rollout'
-  | 'load'
-  | 'peak'
-  | 'snapshots'
-  | 'data-folder'
-  | 'gc-log'
-  | 'clients'
-  | 'counter'
-  | 'requests'
-  | 'same-load'
-  | 'step'
+export type Lack = 'rollout' | 'load' | 'peak' | 'snapshots' | 'data-folder' | 'gc-log' | 'clients' | 'counter'
 
 export interface Observation {
   /** Rates are means since the start of the servers. */
   readonly facts: Facts
-  /** Between two readings, because the time since the start includes cold JVMs and an earlier leader. */
-  readonly recent?: Facts
   /** The counts of one server since its start. An election hides the time that they cover, but not their ratio. */
   readonly counts: { readonly snapshots: number; readonly transactions: number } | null
   /** The mean since the start. */
@@ -69,7 +50,6 @@ export interface Observation {
 
 interface Promises {
   readonly predictions: readonly Prediction[]
-  readonly remedies?: readonly Remedy[]
   readonly production: Facts
   /** The recommended sizes; null: unknown. */
   readonly provision: Provision | null
@@ -86,8 +66,6 @@ const TOLERANCE = { size: 0.2, time: 0.3 }
 const TOLERANCE_MS = 50
 /** A server draws each distance between two snapshots at random, and the count is a whole number. */
 const SNAPSHOTS_MIN = 8
-/** A latency cannot be scaled, so its promise holds only for a rate within this factor. */
-const SAME_LOAD_FACTOR = 2
 
 const OBSERVABLES = new Map<string, Observable>(
   Object.entries({
@@ -114,41 +92,12 @@ const OBSERVABLES = new Map<string, Observable>(
 )
 
 export function outcomesOf(promises: Promises, observation: Observation): readonly Outcome[] {
-  const byHand = (promises.remedies ?? []).flatMap(({ name, state, request, beforeMs, promisedMs }): Outcome | [] => {
-    if (state === 'applied' || promisedMs === null || request === 'request') return []
-    const figures = { metric: IN_SERVER[request], before: 1_000 * beforeMs, after: 1_000 * promisedMs }
-    const outcome = {
-      ...latencyOutcome(predictionOf(figures), promises, { ...observation, isRolledOut: true }),
-      remedy: name,
-    }
-    return outcome.verdict === 'missed' ? { ...outcome, verdict: 'open', lacks: 'step' } : outcome
-  })
-  return [...byHand, ...outcomesOfFiles(promises, observation)]
-}
-
-function latencyOutcome(
-  prediction: Prediction,
-  { production }: Promises,
-  { recent = {}, isRolledOut }: Observation,
-): Outcome {
-  const { metric, promised } = prediction
-  const ms = (metric === IN_SERVER.write ? recent.writeLatencyMs : recent.readLatencyMs)?.value
-  const speed = (requestsPerSecond(recent) ?? NaN) / (requestsPerSecond(production) ?? NaN)
-  const expected = Math.max(speed, 1 / speed) <= SAME_LOAD_FACTOR ? promised : null
-  if (ms === undefined) return { ...prediction, expected, observed: null, verdict: 'unobserved', lacks: 'requests' }
-  const figures = { ...prediction, expected, observed: 1_000 * ms }
-  if (!isRolledOut || expected === null)
-    return { ...figures, verdict: 'open', lacks: isRolledOut ? 'same-load' : 'rollout' }
-  const side = figures.observed < promised ? 'better' : 'missed'
-  return { ...figures, verdict: isSameLatency(promised / 1_000, ms) ? 'kept' : side, lacks: null }
-}
-
-function outcomesOfFiles(promises: Promises, observation: Observation): readonly Outcome[] {
-  // A figure of the built-in engine is no promise for Apache.
-  const predictions = promises.predictions.filter((each) => each.isOfBuiltin !== true && !isUnclearLatency(each))
+  // A figure of the built-in engine is no promise for Apache, and a latency of test servers is none for production.
+  const predictions = promises.predictions.filter(
+    (each) => each.isOfBuiltin !== true && !isUnclearLatency(each) && !isInServer(each.metric),
+  )
   return predictions.map((prediction): Outcome => {
     const { metric, promised, unit } = prediction
-    if (isInServer(metric)) return latencyOutcome(prediction, promises, observation)
     const { observe, demand } = OBSERVABLES.get(metric) ?? {}
     const factor = demand ? demand(observation.facts, promises) / demand(promises.production, promises) : NaN
     const expected = Number.isFinite(factor) ? promised * factor : null

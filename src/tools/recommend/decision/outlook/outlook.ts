@@ -17,7 +17,7 @@ import {
 } from '../recommendation.ts'
 import { testedSettings, wholeAdviceOf } from '../whole-advice.ts'
 import { figuresForProduction } from './builtin-figures.ts'
-import { COST_METRICS, costFigures } from './cost-figures.ts'
+import { COST_METRICS, costFigures, withRanges } from './cost-figures.ts'
 import { predictionOf, sourcesOfSize, unitOf, untestedFigure, type Outlook, type Prediction } from './prediction.ts'
 import { lacksRepair, raceFigures } from './race-outlook.ts'
 import { speedFigures } from './speed-figures.ts'
@@ -81,8 +81,10 @@ function measuredFigures(recommendation: MeasuredRecommendation): readonly Predi
   const confirmed = costs.map(
     (figure) => (figure.effect === 'open' && alone.find(({ metric }) => metric === figure.metric)) || figure,
   )
+  const pairs = whole?.pairs ?? (survey ? [{ without: survey, withChange: survey }] : [])
+  const ranged = confirmed.map((figure) => withRanges(figure, pairs))
   return [
-    ...figuresForProduction([...speedFigures(recommendation, whole), ...confirmed], recommendation),
+    ...figuresForProduction([...speedFigures(recommendation, whole), ...ranged], recommendation),
     ...racedFigures(recommendation),
     ...alone,
   ]

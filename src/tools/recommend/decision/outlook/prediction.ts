@@ -5,6 +5,7 @@ import type { CalculatedSize } from '../../../../advice/judgement/sizes/advice.t
 import type { ListedChange } from '../../facts/proposed-fix.ts'
 import type { BeforeAndAfter } from '../../trials/worth.ts'
 import type { ValueSources } from './value-source.ts'
+import type { CostRange } from '../../trials/range-metrics.ts'
 
 export interface Prediction {
   /** A cost such as `heap.live`, a latency such as `write.p50` or `write.inServer`, `capacity.used`, or `all.opsPerSecond` at full load. */
@@ -19,6 +20,8 @@ export interface Prediction {
   readonly sources: ValueSources
   /** `worse` is a price. `same`: nothing changes, or the trials exclude a difference. `open`: they give no verdict. */
   readonly effect: 'better' | 'worse' | 'same' | 'open'
+  /** For crashes and restarts, which are repeated: the ranges of `today` and `promised`. */
+  readonly ranges?: { readonly today: CostRange; readonly promised: CostRange }
   /** No trial had the changes, so `promised` repeats today's value. */
   readonly isUntested?: true
   /** Both values were measured on the built-in engine, while production runs Apache ZooKeeper. */
@@ -52,12 +55,6 @@ export function untestedFigure(metric: string, today: number): Prediction {
     effect: 'open',
     isUntested: true,
   }
-}
-
-/** For a prediction that starts from a value of production, and scales it by the ratio that the trials have measured. */
-export function scaledFromProduction(figure: Prediction): Prediction {
-  const scaled = figure.promised === figure.today ? 'production' : 'calculated'
-  return { ...figure, sources: { today: 'production', recommended: figure.isUntested ? 'not-measured' : scaled } }
 }
 
 export function bothOf({ metric, today, promised }: Prediction): BeforeAndAfter {
