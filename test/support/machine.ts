@@ -13,6 +13,7 @@ const ABILITIES = {
   '/dev/full': () => existsSync('/dev/full'),
   'network namespaces': () => process.getuid?.() === 0 && canCreateNamespace(),
   mounts: () => process.getuid?.() === 0 && succeeds('unshare', '--mount', 'true'),
+  'CPU groups': () => succeeds('test', '-w', '/sys/fs/cgroup/cpu/cgroup.procs'),
   'private platforms': canStartPlatform,
   Kubernetes: () => Boolean(process.env['ZKTUNE_TEST_KUBECONFIG']) || canStartPlatform(),
 }

@@ -35,7 +35,7 @@ export interface ScalabilityLaw {
 }
 
 /** The fitted law, or a clause that says why there is none. */
-export type ScalabilityFit =
+type ScalabilityFit =
   | { readonly law: ScalabilityLaw; readonly refused: null }
   | { readonly law: null; readonly refused: string }
 

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
 import { zktuneInFull as zktune } from '../zktune.ts'
+import { adviceFor, PLAIN } from './quick-advice.ts'
 
 const members = (count: number, host: string): string[] =>
   Array.from({ length: count }, (_, at) => `server.${at + 1}=${host.replace('N', String(at))}:2888:3888`)
@@ -63,4 +64,11 @@ test('lint purges every hour, and recommend shows why its load needs that', asyn
   expect(await textOf('recommend', file, '--quick', ...load, '--output', join(folder, 'out'))).toMatch(
     /purgeInterval=1\b.*grow by \d\d(\.\d)? GiB a day, too fast for a daily purge/,
   )
+})
+
+test('--quick takes the write rate of a workload, unless the user states one', async () => {
+  const screenWith = async (...flags: string[]) =>
+    (await adviceFor(PLAIN, 'zoo.cfg', '--workload', 'kafka-like', ...flags)).screen
+  expect(await screenWith()).toMatch(/Sized for .*\b\d\d(\.\d)? writes\/s.*workload kafka-like/)
+  expect(await screenWith('--average-writes', '900')).toContain('900 writes/s')
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { judge, parseThreshold } from '../../../src/harness/measure/result/threshold.ts'
-import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
+import type { BenchResult, BootPhase } from '../../../src/harness/measure/result/bench-result.ts'
 import { benchBrief, benchSummary } from '../../../src/report/bench/bench-summary.ts'
 import { benchText } from '../../../src/report/bench/bench-document.ts'
 import { nextCommand } from '../../../src/report/bench/next-command.ts'
@@ -12,6 +12,7 @@ import { ignoredGap, withGaps } from '../../../src/plan/gaps/plan-gaps.ts'
 import type { RunPlan } from '../../../src/plan/model/plan.ts'
 import { protectionGap } from '../../../src/plan/gaps/protection-gap.ts'
 import { withInferredNames } from '../../plan/saved-plan.ts'
+import { latencyMarks } from '../../../src/harness/measure/result/latency-marks.ts'
 
 const STYLE: Style = { hasColour: false, hasUnicode: true, columns: 80 }
 const SAVED_IN = '/runs/2026-11-22T20-00-00-mixed-42'
@@ -177,6 +178,24 @@ test('says in two lines what the machine has done to the figures', () => {
   expect(text).toMatch(/\* includes delays from shared cores; .*overloaded.*unstable/)
   expect(text.match(/shared cores|Warning|Fix/g)).toEqual(['shared cores'])
   expect(summaryOf(result)).toMatch(/^Caution .*\n .*\n(?! )/m)
+})
+
+test.each([
+  ['shared-cores', 'requests waited for the cores of this machine'],
+  ['imitated-limit', 'needs the right to create control groups'],
+] as const)('prints no latency that %s distorts, and says why', (mark, why) => {
+  const text = summaryOf(resultWith([CAPACITY, { ...OPEN, latencyMarks: { p50: mark, p99: mark } }]))
+  expect(text.replaceAll(/\s+/g, ' ')).toContain(why)
+  expect(summaryOf(resultWith([CAPACITY, OPEN]))).toMatch(/ takes .* ms/)
+  expect(text).not.toMatch(/\d ms/)
+})
+
+test('a latency under an imitated CPU limit passes no threshold', () => {
+  const use = { seconds: 1, machine: null, servers: [{ throttled: { limitCores: 0.2, share: 0.1, isImitated: true } }] }
+  const marks = latencyMarks([{ ...OPEN, generators: [], use } as unknown as BootPhase])
+  const verdictWith = (phase: typeof OPEN) => judge([parseThreshold('p50<1h')], resultWith([CAPACITY, phase]))[0]
+  expect(verdictWith(OPEN)?.isKept).toBe(true)
+  expect(verdictWith({ ...OPEN, latencyMarks: marks })).toMatchObject({ isKept: false, value: null })
 })
 
 test('calls a very wide interval too few runs', () => {

@@ -62,7 +62,11 @@ function decided(own: Partial<DeployedServer>, { pinnedKeys = [], measured, ...g
 }
 
 test('figures of the benchmark replace no value of the user', () => {
-  expect(decided({})).toEqual({ applied: {}, offered: ['purge'], rejected: Object.keys(OWN) })
+  expect(decided({})).toEqual({
+    applied: {},
+    offered: ['purge'],
+    rejected: Object.keys(OWN).filter((key) => key !== 'initLimit'),
+  })
 })
 
 test('they set the keys that the user has not set, unless a pin or the search has', () => {
@@ -77,6 +81,24 @@ test('they set the keys that the user has not set, unless a pin or the search ha
     changes: [{ key: 'maxCnxns', from: null, to: `${index + 1}00` }],
   }))
   expect(decided({}, { measured })).toMatchObject({ applied: { maxCnxns: '200' }, rejected: ['rule'] })
+})
+
+test('two optional changes with the same line are offered once', () => {
+  const measured = (['doctor', 'rule'] as const).map((source) => ({
+    source,
+    name: `by-${source}`,
+    gain: '',
+    basis: 'measured' as const,
+    question: 'May a copy hang for two minutes?',
+    changes: [{ key: 'initLimit', from: '2', to: '60' }],
+  }))
+  expect(decided({}, { measured }).offered.filter((name) => name.startsWith('by-'))).toHaveLength(1)
+})
+
+test('offers no smaller memory limit for a machine without a container', () => {
+  const host = { dataDir: null, dataLogDir: null, memoryBytes: 2 ** 36, cores: 8, openFiles: null, somaxconn: null }
+  const jvm = readJvmOptions('java.env', 'JVMFLAGS=-Xmx5g\n')
+  expect(decided({ host, jvm }, { production: LARGE }).offered).not.toContain('smaller-memory-limit')
 })
 
 test('an unknown value stays', () => {

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { Disturbed } from '../../../src/base/kernel/disturbance.ts'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { DisturbanceLog } from '../../../src/harness/measure/machine/disturbance-log.ts'
-import { type MeasuredTimes, measuredTimeouts } from '../../../src/tools/recommend/decision/measured-limits.ts'
 import { recordJson, recordsIn, type RunTrial, TrialLog } from '../../../src/tools/recommend/trials/trial-log.ts'
 import { runPairs } from '../../../src/tools/recommend/race/pairs/trial-pairs.ts'
 
@@ -46,14 +45,4 @@ test('repeats the unfinished pair of a resumed search', async () => {
   await expect(pairsOf(journal, [40, 40, 40, new Disturbed({ kind: 'closed-terminal' })])).rejects.toThrow('terminal')
   expect(await pairsOf(journal, [250, 250])).toEqual(['40:40', '250:250'])
   expect(await pairsOf(journal, [])).toEqual(['40:40', '250:250'])
-})
-
-test('derives no limit from a restart beside other programs', () => {
-  const server = { settings: [{ key: 'initLimit', value: '10' }] }
-  const keysWith = (more: object): readonly string[] => {
-    const recovery = { tree: { znodes: 1, valueBytes: 1 }, returns: [{ lost: 'data', syncMs: 30_000 }], ...more }
-    return measuredTimeouts(server, { failoverMs: null, recovery } as unknown as MeasuredTimes).map(({ key }) => key)
-  }
-  expect(keysWith({})).toEqual(['initLimit'])
-  expect(keysWith({ otherShare: 0.8 })).toEqual([])
 })

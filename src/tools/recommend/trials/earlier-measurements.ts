@@ -1,4 +1,4 @@
-/** What releases up to 0.11.0 have measured after a search. Saved results have it, and their report shows it. */
+/** The measurements that releases up to 0.11.0 took after a search. Saved results have them, and their report shows them. */
 import type { ServerReturn } from '../../../harness/ensemble/ensemble.ts'
 import type { Measured } from './saved-measurements.ts'
 import type { TreeSize } from '../facts/tree-size.ts'

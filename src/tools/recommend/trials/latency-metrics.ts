@@ -14,7 +14,7 @@ import { IN_SERVER } from '../../../harness/measure/result/metric.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
 
 /** The mean times within the servers, in milliseconds. A kind of request without a figure has 0. */
-export interface Latencies {
+interface Latencies {
   readonly write: StageTimes
   readonly readMs: number
 }

@@ -8,6 +8,9 @@ import {
   untestedFigure,
   type Prediction,
 } from '../../../../src/tools/recommend/decision/outlook/prediction.ts'
+import { rangeMetrics } from '../../../../src/tools/recommend/trials/range-metrics.ts'
+import { measuredCost } from '../../../../src/harness/measure/costs/cost-metrics.ts'
+import { withRanges } from '../../../../src/tools/recommend/decision/outlook/cost-figures.ts'
 
 const read = (after: number): Prediction => predictionOf({ metric: 'read.inServer', before: 926, after })
 const tableOf = (figure: Prediction): string =>
@@ -41,4 +44,23 @@ test('keeps the values of the test servers out of the table for your servers', (
   const [yours, ofTests] = text.split('| test servers |')
   expect(yours).toMatch(/^\| your servers \|[^]*\| 0\.9 ms \| 0\.5 ms \| -50 %, calculated \|\s*$/)
   expect(ofTests).toContain('| write latency | 46 ms | not measured |')
+})
+
+test('shows the ranges of repeated restarts', () => {
+  const metricsOf = (low: number, high: number) =>
+    rangeMetrics([{ ...measuredCost('restart.withData', low), range: { low, high } }])
+  const figure = predictionOf({ metric: 'restart.withData', before: 3_000, after: 6_000 })
+  const pair = { without: metricsOf(2_900, 3_200), withChange: metricsOf(5_500, 7_100) }
+  expect(tableOf(withRanges(figure, [pair]))).toContain('| 2.9 s to 3.2 s | 5.5 s to 7.1 s |')
+})
+
+test('says if the trials of today had another heap', () => {
+  const plan = {
+    ...planWith(''),
+    gaps: [{ kind: 'stand-in', key: 'heap', value: '1 GiB', where: '', what: '', mend: '' }],
+  }
+  const text = markdownText(
+    outlookTable({ changes: [], sizes: [], figures: [read(463)] }, 'all', { plan } as unknown as TrialResults),
+  )
+  expect(text).toContain('| test servers | today, other heap |')
 })

@@ -1,15 +1,16 @@
 import { spawn } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { runPaced, type Pacing } from '../../../../../src/harness/measure/pacing/paced-phase.ts'
 import { Turns } from '../../../../../src/harness/measure/pacing/turns.ts'
+import { cpuSecondsOf } from '../../../../../src/base/io/process-totals.ts'
 import { has } from '../../../../support/machine.ts'
 
 const isStopped = (pid: number) => /\) T /.test(readFileSync(`/proc/${pid}/stat`, 'latin1'))
 
 /** A busy process as the server. @param onLoad runs in place of the load */
-function paced(pacing: Pacing, onLoad: (pid: number) => Promise<void>) {
+function paced(pacing: Pacing, onLoad: (pid: number) => Promise<void>, limitCores: number | null = null) {
   const server = spawn('/bin/sh', ['-c', 'while :; do :; done'], { stdio: 'ignore' })
   onTestFinished(() => void server.kill('SIGKILL'))
   const pid = server.pid ?? 0
@@ -19,7 +20,7 @@ function paced(pacing: Pacing, onLoad: (pid: number) => Promise<void>) {
     pool: { run: (phase: object) => onLoad(pid).then(() => [{ ...phase, ...recorded, unansweredCount: 0 }]) },
     ensemble: { usage: () => Promise.resolve(new Map([[1, { pid }]])) },
     pacing,
-    limitCores: null,
+    limitCores,
     onAway: () => Promise.resolve(() => undefined),
   }
   const phase = { name: 'test', load: { kind: 'closed' }, durationMs: 500 } as const
@@ -64,4 +65,21 @@ test.each([
     durationMs: 500,
   } as const
   expect((await runPaced(phase, run as unknown as Parameters<typeof runPaced>[1])).backlog).toBe(backlog)
+})
+
+test.runIf(has('CPU groups'))('the kernel applies a CPU limit, and its group is gone afterwards', async () => {
+  const groupOf = (pid: number) => /:cpu(?:,cpuacct)?:(.*)/.exec(readFileSync(`/proc/${pid}/cgroup`, 'utf8'))?.[1]
+  let group = ''
+  const onLoad = async (own: number): Promise<void> => {
+    group = `/sys/fs/cgroup/cpu${groupOf(own)}`
+    const before = cpuSecondsOf(own) ?? NaN
+    await sleep(2_000)
+    expect((cpuSecondsOf(own) ?? NaN) - before).toBeLessThan(0.3)
+    expect(readFileSync(`${group}/cpu.cfs_quota_us`, 'utf8')).toBe('10000\n')
+  }
+  const { pid, done } = paced({}, onLoad, 0.1)
+  const throttled = (await done).throttled.get(1)
+  expect(throttled?.share).toBeGreaterThan(0.8)
+  expect(throttled).not.toHaveProperty('isImitated')
+  expect([groupOf(pid), existsSync(group)]).toEqual([groupOf(process.pid), false])
 })
