@@ -4,7 +4,7 @@ import { counted, grouped, rateText, significant } from '../../base/text/numbers
 import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import { throughputClaim } from '../../harness/measure/calibration/throughput-claim.ts'
 import { hasMissedRate } from '../../harness/measure/result/missed-rate.ts'
-import { metricText } from '../../harness/measure/result/metric.ts'
+import { metricText, isWithheld } from '../../harness/measure/result/metric.ts'
 import type { Tile } from '../document/document.ts'
 import { capitalised } from '../document/text.ts'
 import { throughputParts } from './bench-headline.ts'
@@ -18,7 +18,6 @@ import { otherProgramsText, otherShareOf } from '../../harness/measure/machine/m
 import { eventText } from '../../base/kernel/disturbance.ts'
 import { appliedCores, cpuLimitText, unappliedCpuLimit } from '../../plan/steps/cpu-limit.ts'
 import { providerGapOf } from '../../plan/gaps/withheld-settings.ts'
-import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
 
 export const NO_RESULTS = 'No results: the run ended before anything was measured'
 

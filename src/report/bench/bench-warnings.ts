@@ -19,7 +19,7 @@ import { disturbanceWarnings, endWarning, isPassing } from '../../base/kernel/di
 import { summedAnswers } from '../../plan/workload/load/answer-counts.ts'
 import { staleCountText } from '../../plan/workload/load/answer-text.ts'
 import { settingsOf } from '../../plan/model/plan-settings.ts'
-import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
+import { isWithheld } from '../../harness/measure/result/metric.ts'
 
 /** The errors that the load generator counts itself: no server answered these requests. */
 const UNSENT = 'UNSENT'

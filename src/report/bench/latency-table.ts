@@ -6,8 +6,7 @@ import { mainOperationOf } from '../../plan/model/read-or-write.ts'
 import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/result/bench-result.ts'
 import { right, table, type Document, paragraph } from '../document/document.ts'
 import { loadOf } from './load-words.ts'
-import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
-import { NEEDS_REAL_LIMIT } from '../../harness/measure/result/metric.ts'
+import { NEEDS_REAL_LIMIT, isWithheld } from '../../harness/measure/result/metric.ts'
 
 interface ShownLatency {
   readonly us: number

@@ -1,7 +1,7 @@
 /** The verdicts of a comparison in plain words. */
 import { changeText, counted, grouped, insteadOf, percent } from '../../base/text/numbers.ts'
 import { SUGGESTED_PAIRS_MAX } from '../../plan/profiles/comparison-defaults.ts'
-import { findCost, metricWords, SPIKE_RATE } from '../../harness/measure/result/metric.ts'
+import { findCost, metricWords, SPIKE_RATE, isWithheld } from '../../harness/measure/result/metric.ts'
 import { isUntested, isBlind } from '../../tools/compare/arm.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { isOutOfReach, mostPairs } from '../../tools/compare/compare-length.ts'
@@ -43,7 +43,6 @@ import {
 import { equalSentences, gapSentences } from './side-gaps.ts'
 import { changedText, mainClause, needsNoVerdict, SPEED_NEUTRAL, tradeSentences } from './calculated-text.ts'
 import { spikeSentence } from './cycle-note.ts'
-import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
 
 /** The most important first. */
 const VERDICTS: readonly ArmVerdict[] = ['failed', 'better', 'mixed', 'worse', 'inconclusive', 'no-difference']

@@ -16,8 +16,7 @@ import {
   rateText,
   TOO_FEW_PAIRS,
 } from '../../base/text/numbers.ts'
-import { metricText } from '../../harness/measure/result/metric.ts'
-import { isWithheld } from '../../harness/measure/result/latency-marks.ts'
+import { metricText, isWithheld } from '../../harness/measure/result/metric.ts'
 
 /** A reader notices a larger gap between the change and the two medians. */
 const APART_SHARE = 0.05

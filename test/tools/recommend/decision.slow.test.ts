@@ -89,7 +89,7 @@ test('two optional changes with the same line are offered once', () => {
     name: `by-${source}`,
     gain: '',
     basis: 'measured' as const,
-    question: 'May a copy hang for two minutes?',
+    price: { question: 'May a copy hang for two minutes?', losses: [] },
     changes: [{ key: 'initLimit', from: '2', to: '60' }],
   }))
   expect(decided({}, { measured }).offered.filter((name) => name.startsWith('by-'))).toHaveLength(1)

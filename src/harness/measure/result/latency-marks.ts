@@ -26,11 +26,6 @@ export function latencyMarks(runs: readonly BootPhase[]): LatencyMarks {
   return { p50: markOf('p50'), p99: markOf('p99') }
 }
 
-/** Such a latency can be several times that of plain servers, so no answer prints it. */
-export function isWithheld(mark: LatencyMark | null | undefined): boolean {
-  return mark === 'imitated-limit' || mark === 'shared-cores'
-}
-
 function markIn(phase: BootPhase, figure: keyof LatencyMarks): LatencyMark | null {
   if (phase.use?.servers.some(({ throttled }) => throttled?.isImitated === true && throttled.share > 0))
     return 'imitated-limit'

@@ -14,6 +14,7 @@ import type {
   MetricUnit,
   OperationResult,
   PhaseResult,
+  LatencyMark,
 } from './bench-result.ts'
 import {
   COSTS,
@@ -273,4 +274,9 @@ function errorsOf(subject: MetricSubject, { phases }: MeasuredPhases): number | 
   const measured = phases.flatMap((phase) => subjectOf(subject, phase) ?? [])
   if (measured.length === 0) return null
   return measured.flatMap(({ errors }) => Object.values(errors)).reduce((sum, count) => sum + count, 0)
+}
+
+/** Such a latency can be several times that of plain servers, so no answer prints it. */
+export function isWithheld(mark: LatencyMark | null | undefined): boolean {
+  return mark === 'imitated-limit' || mark === 'shared-cores'
 }

@@ -8,7 +8,7 @@ import { noFindings } from '../../../config/zoocfg/findings.ts'
 import { readMembers } from '../../../config/zoocfg/members.ts'
 import { isQuorumOf } from '../../../config/zoocfg/quorum-rule.ts'
 import type { Ensemble, ServerControl, ServerReturn } from '../../ensemble/ensemble.ts'
-import { SteadyClients } from '../generators/steady-clients.ts'
+import type { SteadyClients } from '../generators/steady-clients.ts'
 import { settingsOf } from '../../../plan/model/plan-settings.ts'
 
 /** With fewer voters, the rest has no quorum while one is stopped. */

@@ -1,5 +1,4 @@
 /** The measurements that releases up to 0.11.0 took after a search. Saved results have them, and their report shows them. */
-import type { ServerReturn } from '../../../harness/ensemble/ensemble.ts'
 import type { Measured } from './saved-measurements.ts'
 import type { TreeSize } from '../facts/tree-size.ts'
 
@@ -33,11 +32,13 @@ interface LoadPoint {
 }
 
 /** One restart of a follower under light writes. */
-interface RestartedServer extends ServerReturn {
+interface RestartedServer {
   readonly server: number
   readonly lost: 'nothing' | 'data'
   readonly awayMs: number
   readonly missedWrites: number
+  readonly startMs: number
+  readonly syncMs: number
 }
 
 export interface EarlierMeasurements {
