@@ -134,20 +134,18 @@ export interface TrialOptions extends Pick<
   | 'pacing'
   | 'effort'
   | 'hasColdJvms'
+  | 'failover'
+  | 'connections'
 > {
   /** When aborted, the trial ends, cleans up, and rejects as Interrupted. */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
   /** Thresholds that must be met. Default: none. */
   readonly constraints?: readonly Threshold[]
-  /** Also measures `failover.withoutWritesMs`, at the end. Default false. */
-  readonly failover?: boolean
   /**
    * Also measures these costs, and those that the constraints name. `memory.peak` and the restarts get new JVMs. `possibleCosts` says
    * which ones a plan allows. Default: none.
    */
   readonly costs?: readonly CostName[]
-  /** Also measures how fast clients connect. Default false. */
-  readonly connections?: boolean
   /** Length as a share of the plan's duration, above 0 to 1. The warm-up is not shortened. Default 1. */
   readonly lengthShare?: number
   /** Called with every progress report. @returns why to end the trial early, or null to continue */
@@ -230,8 +228,8 @@ async function tryOnce(plan: RunPlan, options: TrialOptions, bench: Bench): Prom
     return { ...tried(), ...judged(result, constraints) }
   } catch (error) {
     signal?.throwIfAborted()
-    if (error instanceof Disturbed && watch.loss === null) throw error
     if (watch.loss !== null) return { ...tried(), ...watch.loss }
+    if (error instanceof Disturbed) throw error
     if (watch.hopeless !== null) return { ...tried(), kind: 'stopped', what: watch.hopeless, metrics: {} }
     if (!(error instanceof ZktuneError)) throw error
     if (!watch.isBooted && isUnreachableHost(error)) throw error
@@ -264,26 +262,12 @@ class TrialWatch {
   #phaseStartMs = 0
 
   constructor(options: TrialOptions) {
-    const { keep, results, onUnsaved, failover, connections, onLeftBehind, probesDisks, opens, hosts, signal } = options
     this.#options = options
-    signal?.addEventListener('abort', this.#onAbort, { once: true })
+    options.signal?.addEventListener('abort', this.#onAbort, { once: true })
     this.benchOptions = {
-      ...(keep === undefined ? {} : { keep }),
-      ...(results === undefined ? {} : { results }),
-      ...(onUnsaved === undefined ? {} : { onUnsaved }),
-      ...(failover === undefined ? {} : { failover }),
-      ...(options.effort && { effort: options.effort }),
-      ...(connections === undefined ? {} : { connections }),
-      ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
-      ...(probesDisks === undefined ? {} : { probesDisks }),
-      ...(opens === undefined ? {} : { opens }),
-      ...(hosts === undefined ? {} : { hosts }),
+      ...options,
       costs: askedCosts(options),
       checkPace: BESIDE_MEASUREMENT,
-      opensStanding: options.opensStanding,
-      readFacts: options.readFacts,
-      pacing: options.pacing,
-      hasColdJvms: options.hasColdJvms,
       signal: this.#controller.signal,
       onRecord: (folder) => (this.folder = folder),
       onBooted: () => (this.isBooted = true),

@@ -80,8 +80,8 @@ export class WarmJvms implements AsyncDisposable {
         opens,
         probesDisks: false,
         pacing: { isWarmup: true },
-        ...(signal && { signal }),
-        ...(onLeftBehind && { onLeftBehind }),
+        signal,
+        onLeftBehind,
         onProgress: (progress) => onProgress?.({ ...progress, phase: 'preparing the JVMs', totalMs: null }),
       },
     )

@@ -1,7 +1,7 @@
 /** The request rate at which the latency of all configurations is measured, if the user has stated none. */
 import { grouped } from '../../base/text/numbers.ts'
 import { KNEE } from '../../plan/model/phase-name.ts'
-import { samplesNeeded } from '../../harness/measure/run/load-phases.ts'
+import { samplesNeeded, roundedRate } from '../../harness/measure/run/load-phases.ts'
 import { findCost, parseMetric } from '../../harness/measure/result/metric.ts'
 import type { MeasuredTrial } from '../../harness/trial/trial.ts'
 import type { MeasuredMetric } from './trial-signs.ts'
@@ -47,7 +47,7 @@ export function commonRate(
     longestMs: Math.max(durationMs / 2, Math.min(LENGTHENED.factor * durationMs, LENGTHENED.maxMs)),
   }
   const most = {
-    perSecond: rounded((slowest * CAPACITY_PERCENT) / 100),
+    perSecond: roundedRate((slowest * CAPACITY_PERCENT) / 100),
     from: `${CAPACITY_PERCENT} % of the slowest configuration's throughput (${label}: ${grouped(Math.round(slowest))}/s)`,
   }
   const light = {
@@ -63,7 +63,7 @@ export function commonRate(
 export function lowerRate(rate: CommonRate): CommonRate | null {
   const perSecond = Math.max(
     leastRate(rate),
-    rounded(Math.min(LOWER * rate.perSecond, (1_000 * rate.requests) / LOWERED_MS)),
+    roundedRate(Math.min(LOWER * rate.perSecond, (1_000 * rate.requests) / LOWERED_MS)),
   )
   if (perSecond > LOWER_LEAST * rate.perSecond) return null
   return {
@@ -90,7 +90,7 @@ function lightRateOf({ result: { plan, boots } }: MeasuredTrial): number {
 }
 
 function leastRate({ requests, longestMs }: Pick<CommonRate, 'requests' | 'longestMs'>): number {
-  return rounded((1_000 * requests) / longestMs)
+  return roundedRate((1_000 * requests) / longestMs)
 }
 
 function requestsNeeded(metrics: readonly MeasuredMetric[], { metrics: measured }: MeasuredTrial): number {
@@ -102,8 +102,4 @@ function requestsNeeded(metrics: readonly MeasuredMetric[], { metrics: measured 
       return share > 0 ? samplesNeeded(metric) / share : 0
     })
   return SAMPLES_MARGIN * Math.max(samplesNeeded({ figure: 'p99' }), ...needed)
-}
-
-function rounded(perSecond: number): number {
-  return Math.max(1, Number(perSecond.toPrecision(3)))
 }

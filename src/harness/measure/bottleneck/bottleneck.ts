@@ -6,6 +6,7 @@ import { limitingSetting, reachedLimits } from './limiting-setting.ts'
 import { msText, signsOf, type Finding, type Signs } from './signs.ts'
 import { longestWait } from './write-waits.ts'
 import { REQUEST_LIMITS, type RequestLimit } from './request-limits.ts'
+import { sumOf } from '../../../base/kernel/amounts.ts'
 
 type Run = Pick<BenchResult, 'plan' | 'disk' | 'hosts'>
 
@@ -42,10 +43,7 @@ export function bottleneckOf(result: Run & Pick<BenchResult, 'headline' | 'boots
 function findingIn(run: Run, boot: BootResult, name: string | null): RunFinding | null {
   const phase = boot.phases.find((each) => each.name === name)
   if (phase?.use === undefined) return null
-  const errors = Object.entries(phase.errors).reduce(
-    (sum, [code, count]) => sum + (code.startsWith('UN') ? 0 : count),
-    0,
-  )
+  const errors = sumOf(Object.entries(phase.errors), ([code, count]) => (code.startsWith('UN') ? 0 : count))
   if (phase.operations === 0) return unclear('no request succeeded')
   if (errors > ERRORS_MAX * phase.operations)
     return unclear(`${percent(errors / (errors + phase.operations), 2)} of the requests failed`)

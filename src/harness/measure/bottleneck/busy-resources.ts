@@ -6,6 +6,7 @@ import type { Finding, Signs } from './signs.ts'
 import { busiestShare } from '../generators/client-limit.ts'
 import { appliedCores, cpuLimitText } from '../../../plan/steps/cpu-limit.ts'
 import { settingsOf } from '../../../plan/model/plan-settings.ts'
+import { highest } from '../../../base/kernel/amounts.ts'
 
 /** Share of a core, or of all cores, from which on it is the limit. Servers that wait for each other never reach 100 %. */
 const FULL = 0.85
@@ -85,9 +86,8 @@ export function plannedLimit(signs: Signs): Finding | null {
 
 /** Null if no quota stops a server often. */
 function mostThrottled({ servers }: Signs) {
-  const [worst] = servers
-    .flatMap(({ throttled, ...server }) => (throttled === undefined ? [] : [{ ...server, ...throttled }]))
-    .sort((one, other) => other.share - one.share)
+  const limited = servers.flatMap(({ throttled, ...server }) => (throttled ? { ...server, ...throttled } : []))
+  const worst = highest(limited, ({ share }) => share)
   return worst === undefined || worst.share < COSTLY ? null : worst
 }
 

@@ -3,6 +3,7 @@ import type { AgreedTls, GeneratorTask, LoadProgress, PhaseTask, RecordedPhase }
 import type { StartGenerator } from './generator-channel.ts'
 import { GeneratorProcess } from './generator-process.ts'
 import { machineMs } from '../../load/machine-clock.ts'
+import { sumOf } from '../../../base/kernel/amounts.ts'
 
 /** The task of all load generators of a run; each gets a part of the sessions. */
 export interface PoolTask extends Omit<GeneratorTask, 'root' | 'firstSession' | 'sessionCount' | 'makesZnodes'> {
@@ -81,10 +82,9 @@ export class GeneratorPool implements AsyncDisposable {
       const sessionCount = Math.floor((sessions * (index + 1)) / used) - firstSession
       return { ...task, root, firstSession, sessionCount, makesZnodes: index === 0 }
     })
-    this.#generators = this.#tasks.map((_, index) => {
-      const own = { onProgress: (progress: LoadProgress) => this.#onProgress(index, progress) }
-      return new GeneratorProcess(own, hooks.places?.at(index))
-    })
+    this.#generators = this.#tasks.map(
+      (_, index) => new GeneratorProcess((progress) => this.#onProgress(index, progress), hooks.places?.at(index)),
+    )
   }
 
   /** @param count number of processes; limited to the number of sessions */
@@ -162,16 +162,14 @@ export class GeneratorPool implements AsyncDisposable {
     // One load generator creates the znodes while the others are connected and wait.
     if (progress.phase === 'connecting' && this.#progress.some((each) => each?.phase === 'preparing')) return
     this.#progress[index] = progress
-    const reports = this.#progress.filter((each) => each !== null && each.phase === progress.phase)
-    const sum = (of: (each: LoadProgress) => number): number =>
-      reports.reduce((total, each) => total + (each === null ? 0 : of(each)), 0)
+    const reports = this.#progress.flatMap((each) => (each?.phase === progress.phase ? each : []))
     this.#hooks.onProgress?.({
       phase: progress.phase,
-      operations: sum((each) => each.operations),
-      errors: sum((each) => each.errors),
-      opsPerSecond: progress.opsPerSecond === null ? null : sum((each) => each.opsPerSecond ?? 0),
+      operations: sumOf(reports, (each) => each.operations),
+      errors: sumOf(reports, (each) => each.errors),
+      opsPerSecond: progress.opsPerSecond === null ? null : sumOf(reports, (each) => each.opsPerSecond ?? 0),
       // Percentiles cannot be added; the slowest generator shows a problem first.
-      p99Us: reports.reduce<number | null>((most, each) => Math.max(most ?? 0, each?.p99Us ?? 0) || null, null),
+      p99Us: Math.max(...reports.map((each) => each.p99Us ?? 0)) || null,
     })
   }
 }

@@ -14,14 +14,10 @@ import { OUTSIDE_SIGNALS } from '../../ensemble/local-process.ts'
 /** Applies after `close`; closing the sessions has its own, shorter deadline. */
 const CLOSE_DEADLINE_MS = 5_000
 
-interface GeneratorHooks {
-  readonly onProgress: (progress: LoadProgress) => void
-}
-
 /** A load generator in a process of its own, on this machine or another one. */
 export class GeneratorProcess implements AsyncDisposable {
   readonly #channel: GeneratorChannel
-  readonly #hooks: GeneratorHooks
+  readonly #onProgress: (progress: LoadProgress) => void
   /** Rejects when the load generator failed or exited early. */
   readonly #failed: Promise<never>
   #fail: (error: Error) => void = () => undefined
@@ -30,8 +26,8 @@ export class GeneratorProcess implements AsyncDisposable {
   #isClosing = false
 
   /** @param start starts the process; absent: on this machine */
-  constructor(hooks: GeneratorHooks, start: StartGenerator = startLocalGenerator) {
-    this.#hooks = hooks
+  constructor(onProgress: (progress: LoadProgress) => void, start: StartGenerator = startLocalGenerator) {
+    this.#onProgress = onProgress
     this.#failed = new Promise((_, reject) => {
       this.#fail = reject
     })
@@ -89,7 +85,7 @@ export class GeneratorProcess implements AsyncDisposable {
   #take(message: FromGenerator): void {
     switch (message.kind) {
       case 'progress':
-        this.#hooks.onProgress(message)
+        this.#onProgress(message)
         return
       case 'ready':
         this.#onReady(message.tls)

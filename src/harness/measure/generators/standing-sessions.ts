@@ -46,7 +46,7 @@ export async function openStandingSessions(
   onOpening?.('opening idle sessions and setting their watches')
   const processes = tasks.map((task, index) => ({
     task,
-    generator: new GeneratorProcess({ onProgress: () => undefined }, places?.at(index)),
+    generator: new GeneratorProcess(() => undefined, places?.at(index)),
   }))
   const kill = async (): Promise<void> => {
     await Promise.all(processes.map(({ generator }) => generator[Symbol.asyncDispose]()))

@@ -23,6 +23,11 @@ import { judge } from '../result/threshold.ts'
 import { warmupLimitOf, warmUntilSteady, watchCompilers, withCounterQueries, type WarmupResult } from './warm-up.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 import { latencyMarks } from '../result/latency-marks.ts'
+import type { FaultRun } from './fault-run.ts'
+import type { GrowthWatch } from '../machine/growth-watch.ts'
+import type { RunPlan } from '../../../plan/model/plan.ts'
+import { sumOf } from '../../../base/kernel/amounts.ts'
+import { appliedCores } from '../../../plan/steps/cpu-limit.ts'
 
 export interface BootOptions extends PoolHooks {
   /** Called before each phase. */
@@ -35,21 +40,23 @@ export interface BootOptions extends PoolHooks {
   readonly costs?: readonly CostName[]
   /** Default: `trial`. */
   readonly effort?: CostEffort | undefined
-  /** Called just before the load of each measured phase. The times of faults count from the first call. */
-  readonly onMeasuring?: () => void
-  /** Awaited after the load, before the final state of the servers is read. */
-  readonly untilSettled?: () => Promise<void>
+  /** Its schedule starts with the first measured phase, and has ended before the final state of the servers is read. */
+  readonly faultRun: Pick<FaultRun, 'begin' | 'ended' | 'results'> | null
   /** Checks the copy of production in the first measured phase. */
   readonly copy?: CopyWatch | undefined
   /** Null or absent without `--hosts`. */
   readonly hostUse?: HostUseWatch | null
   readonly pacing?: Pacing | undefined
-  /** The CPU limit of each server after the warm-up. Null or absent: none. */
-  readonly limitCores?: number | null
   /** Kept JVMs have run servers before, but only for a moment. */
   readonly hasColdJvms?: boolean | undefined
   /** When aborted, the result covers the part that was measured. */
-  readonly signal: AbortSignal | null
+  readonly signal: AbortSignal
+}
+
+interface Watches {
+  readonly costs: ServerCosts
+  readonly use: UseWatch
+  readonly growth: GrowthWatch | null
 }
 
 /** A load that only prepares a decision. */
@@ -67,7 +74,9 @@ const FIRST_LOAD_SHARE = 0.8
 export class BootRun {
   readonly figures: PhaseFigures[] = []
   readonly phases: BootPhase[] = []
+  /** The recordings of each phase, for the saved run. */
   readonly kept: KeptPhase[] = []
+  /** The tries of a rate search, in order; empty without a search. */
   readonly tries: RateTryResult[] = []
   /** The load generators for the next phase. */
   pool: GeneratorPool | null = null
@@ -75,35 +84,27 @@ export class BootRun {
   useGenerators: (count: number) => Promise<void> = () => Promise.resolve()
   /** Null: this run has not raised its load. */
   calibration: Calibration | null = null
-  /** See `MeasuredBoot`. */
+  /** The rate of the light load; null without one. */
   knee: number | null = null
   /** Null: a warm-up of fixed duration that was long enough. */
   warmup: WarmupResult | null = null
   /** Completed operations of all measured phases. */
   operations = 0
-  readonly #costs: ServerCosts
-  readonly #use: UseWatch
+  /** The counters of the servers before the first measured phase; null: no phase has begun. */
+  countersBefore: ServerCounters | null = null
+  readonly #plan: RunPlan
+  readonly #watches: Watches
   readonly #ensemble: Ensemble
   readonly #options: BootOptions
   /** The times in which the servers were stopped for other trials, by `performance.now()`. */
   readonly #away: { readonly fromMs: number; readonly toMs: number }[] = []
-  #countersBefore: ServerCounters | null = null
   #fixedWarmupMs = 0
 
-  constructor(
-    { costs, use }: { readonly costs: ServerCosts; readonly use: UseWatch },
-    ensemble: Ensemble,
-    options: BootOptions,
-  ) {
-    this.#costs = costs
-    this.#use = use
+  constructor(plan: RunPlan, ensemble: Ensemble, watches: Watches, options: BootOptions) {
+    this.#plan = plan
+    this.#watches = watches
     this.#ensemble = ensemble
     this.#options = options
-  }
-
-  /** The counters of the servers before the first measured phase; null: no phase has begun. */
-  get countersBefore(): ServerCounters | null {
-    return this.#countersBefore
   }
 
   /**
@@ -126,10 +127,7 @@ export class BootRun {
 
   /** How long other trials had the machine between two times of `performance.now()`. */
   awayMs(startMs: number, endMs: number): number {
-    return this.#away.reduce(
-      (sum, { fromMs, toMs }) => sum + Math.max(0, Math.min(endMs, toMs) - Math.max(startMs, fromMs)),
-      0,
-    )
+    return sumOf(this.#away, ({ fromMs, toMs }) => Math.max(0, Math.min(endMs, toMs) - Math.max(startMs, fromMs)))
   }
 
   get #areJvmsWarm(): boolean {
@@ -184,7 +182,7 @@ export class BootRun {
     if (this.pool === null) return null
     const { recorded } = await this.#runPaced({ ...phase, isPreparation: true }, this.pool, {})
     const [first] = recorded
-    if (first === undefined || this.#options.signal?.aborted === true) return null
+    if (first === undefined || this.#options.signal.aborted) return null
     const opsPerSecond = (1_000 * PhaseFigures.operationsIn(recorded)) / (machineMs() - first.startMs)
     return { opsPerSecond, busyShare: use.read(), phase: PhaseFigures.ofBoot(recorded).boot }
   }
@@ -243,17 +241,17 @@ export class BootRun {
     )
     if (pool === null || phase === undefined) return []
     try {
-      signal?.throwIfAborted()
+      signal.throwIfAborted()
       return await loaded.measure({
         pool,
         load: openLoadOf(phase) ?? { kind: 'closed' },
         shownLoad: openLoadOf(shown ?? phase),
         effort,
         onPhase: (name) => onPhase({ name, durationMs: null }),
-        signal: signal ?? new AbortController().signal,
+        signal,
       })
     } catch (error) {
-      if (signal?.aborted === true) return []
+      if (signal.aborted) return []
       throw error
     }
   }
@@ -262,19 +260,20 @@ export class BootRun {
     const { pool } = this
     const { signal, pacing = {} } = this.#options
     await pacing.slices?.turn.meet()
-    if (signal?.aborted === true || pool === null) return null
-    const givesThroughput = this.#countersBefore === null || phase.load.kind === 'closed'
+    if (signal.aborted || pool === null) return null
+    const givesThroughput = this.countersBefore === null || phase.load.kind === 'closed'
     const counters = await this.#ensemble.counters()
-    this.#countersBefore ??= counters
+    this.countersBefore ??= counters
     const endCopy = givesThroughput ? await this.#options.copy?.begin(counters) : null
     this.#options.onPhase(phase.requests === undefined ? phase : { name: phase.name, durationMs: null })
-    await Promise.all([this.#costs.begin(), this.#options.hostUse?.begin()])
-    const endUse = await this.#use.begin(counters)
-    this.#options.onMeasuring?.()
+    await Promise.all([this.#watches.costs.begin(), this.#options.hostUse?.begin()])
+    const endUse = await this.#watches.use.begin(counters)
+    this.#watches.growth?.begin()
+    this.#options.faultRun?.begin()
     const { recorded, whole, throttled, backlog } = await this.#runPaced(phase, pool, pacing)
     const [use] = await Promise.all([
       endUse(whole.reduce((sum, { costs }) => sum + costs.cpuSeconds, 0)),
-      this.#costs.end(),
+      this.#watches.costs.end(),
       this.#options.hostUse?.end(),
     ])
     await endCopy?.(recorded)
@@ -291,13 +290,13 @@ export class BootRun {
   }
 
   #runPaced(phase: PoolPhase, pool: GeneratorPool, pacing: Pacing): ReturnType<typeof runPaced> {
-    const { limitCores = null } = this.#options
+    const limitCores = appliedCores(this.#plan)
     return runPaced(phase, { pool, pacing, limitCores, ensemble: this.#ensemble, onAway: () => this.#beginAway() })
   }
 
   async #beginAway(): Promise<() => void> {
     const fromMs = performance.now()
-    const resume = await this.#use.suspend()
+    const resume = await this.#watches.use.suspend()
     return () => {
       this.#away.push({ fromMs, toMs: performance.now() })
       resume()

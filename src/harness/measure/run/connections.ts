@@ -25,14 +25,11 @@ const BASE: Omit<Workload, 'name' | 'mix'> = {
 /** @param task of the run; its workload is replaced @param places null: this machine */
 export async function measureConnections(
   task: PoolTask,
-  signal: AbortSignal | null,
+  signal: AbortSignal,
   places: GeneratorPlaces | null = null,
 ): Promise<ConnectionsResult> {
-  const opening = await measure(
-    { ...task, workload: { ...BASE, name: 'opening sessions', mix: { connect: 1 } } },
-    signal,
-    places,
-  )
+  const connects = { ...BASE, name: 'opening sessions', mix: { connect: 1 } }
+  const opening = await measure({ ...task, workload: connects }, signal, places)
   const storms = { ...BASE, name: 'reconnecting', mix: { storm: 1 }, inFlight: 1 }
   const returning = await measure({ ...task, workload: storms }, signal, places)
   const { p50 = null, mean = null } = returning?.byOperation.storm?.latencyUs ?? {}
@@ -46,22 +43,21 @@ export async function measureConnections(
 
 async function measure(
   task: PoolTask,
-  signal: AbortSignal | null,
+  signal: AbortSignal,
   places: GeneratorPlaces | null,
 ): Promise<PhaseResult | null> {
   await using pool = GeneratorPool.start({ ...task, urls: [] }, 1, { places })
   const cut = (): void => pool.cut()
-  const isCut = (): boolean => signal?.aborted === true
-  signal?.addEventListener('abort', cut, { once: true })
+  signal.addEventListener('abort', cut, { once: true })
   try {
-    if (isCut()) return null
+    if (signal.aborted) return null
     await pool.open()
     const { name } = task.workload
     await pool.run({ name, load: { kind: 'closed' }, durationMs: WARMUP_MS })
     const recorded = await pool.run({ name, load: { kind: 'closed' }, durationMs: MEASURED_MS })
-    if (!isCut()) await pool.close()
+    if (!signal.aborted) await pool.close()
     return recorded.length === 0 ? null : PhaseFigures.ofBoot(recorded).boot
   } finally {
-    signal?.removeEventListener('abort', cut)
+    signal.removeEventListener('abort', cut)
   }
 }

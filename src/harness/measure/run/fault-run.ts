@@ -7,9 +7,10 @@ import { machineOffsetMs } from '../../load/machine-clock.ts'
 import type { FaultResult } from '../result/bench-result.ts'
 import type { PlannedClient } from '../costs/client-mix.ts'
 import { WaitingClients } from '../costs/waiting-clients.ts'
-import type { MeasuredBoot } from './measure-boot.ts'
 import type { KeptPhase } from '../result/run-record.ts'
 import { SteadyClients } from '../generators/steady-clients.ts'
+import type { RecordedPhase } from '../../load/generator-message.ts'
+import { summedErrors } from '../result/failed-requests.ts'
 
 /** With six sessions, a gap is known to about 2 ms, at a load of less than 600 operations per second. */
 const PAUSE_MS = 10
@@ -35,33 +36,20 @@ export class FaultRun implements AsyncDisposable {
   readonly #ensemble: Ensemble
   readonly #faults: readonly PlannedFault[]
   readonly #options: FaultRunOptions
-  readonly #clients: readonly SteadyClients[]
-  readonly #waiting: WaitingClients
-  readonly #writesMs: readonly number[]
-  readonly #readsMs: readonly number[]
+  readonly #clients: AsyncDisposable[] = []
+  /** The times of successful operations: of all writers, of all readers, and of each waiting client. */
+  readonly #writesMs: number[] = []
+  readonly #readsMs: number[] = []
+  #waitingMs: WaitingClients['writesMs'] = []
   readonly #over = new AbortController()
   #injecting: Promise<readonly InjectedFault[]> | null = null
   #injected: readonly InjectedFault[] = []
   #endMs = 0
 
-  private constructor(
-    ensemble: Ensemble,
-    faults: readonly PlannedFault[],
-    options: FaultRunOptions,
-    observed: {
-      readonly clients: readonly SteadyClients[]
-      readonly waiting: WaitingClients
-      readonly writesMs: readonly number[]
-      readonly readsMs: readonly number[]
-    },
-  ) {
+  private constructor(ensemble: Ensemble, faults: readonly PlannedFault[], options: FaultRunOptions) {
     this.#ensemble = ensemble
     this.#faults = faults
     this.#options = options
-    this.#clients = observed.clients
-    this.#waiting = observed.waiting
-    this.#writesMs = observed.writesMs
-    this.#readsMs = observed.readsMs
   }
 
   /** @returns null without faults. @throws ZktuneError CannotConnect and the like */
@@ -71,26 +59,24 @@ export class FaultRun implements AsyncDisposable {
     options: FaultRunOptions,
   ): Promise<FaultRun | null> {
     if (faults.length === 0) return null
-    const writesMs: number[] = []
-    const readsMs: number[] = []
-    const { signal } = options
-    const writers = await SteadyClients.open(ensemble, signal, {
-      pauseMs: PAUSE_MS,
-      onAcknowledged: (nowMs) => writesMs.push(nowMs),
-    })
-    const waiting = new WaitingClients(ensemble, options.waiting, false)
+    const run = new FaultRun(ensemble, faults, options)
     try {
-      await waiting.begin(signal)
-      const readers = await SteadyClients.open(ensemble, signal, {
-        operation: 'read',
-        pauseMs: PAUSE_MS,
-        onAcknowledged: (nowMs) => readsMs.push(nowMs),
-      })
-      return new FaultRun(ensemble, faults, options, { clients: [writers, readers], waiting, writesMs, readsMs })
+      await run.#observe('write', run.#writesMs)
+      const waiting = new WaitingClients(ensemble, options.waiting, false)
+      run.#clients.push(waiting)
+      run.#waitingMs = waiting.writesMs
+      await waiting.begin(options.signal)
+      await run.#observe('read', run.#readsMs)
+      return run
     } catch (error) {
-      await Promise.all([writers, waiting].map((each) => each[Symbol.asyncDispose]()))
+      await run[Symbol.asyncDispose]()
       throw error
     }
+  }
+
+  async #observe(operation: 'write' | 'read', timesMs: number[]): Promise<void> {
+    const own = { operation, pauseMs: PAUSE_MS, onAcknowledged: (nowMs: number) => timesMs.push(nowMs) }
+    this.#clients.push(await SteadyClients.open(this.#ensemble, this.#options.signal, own))
   }
 
   /** Starts the schedule. Further calls have no effect. */
@@ -108,15 +94,15 @@ export class FaultRun implements AsyncDisposable {
     this.#injected = (await this.#injecting) ?? []
     const backMs = performance.now()
     const isFlowing = (times: readonly number[]): boolean => (times.at(-1) ?? 0) > backMs
-    while (![this.#writesMs, this.#readsMs, ...this.#waiting.writesMs].every(isFlowing)) {
+    while (![this.#writesMs, this.#readsMs, ...this.#waitingMs].every(isFlowing)) {
       if (this.#options.signal.aborted || performance.now() - backMs > FLOWING_DEADLINE_MS) break
       await sleep(POLL_MS)
     }
     this.#endMs = performance.now()
   }
 
-  /** Call it after `ended`. */
-  results({ kept, startMs: zeroMs }: Pick<MeasuredBoot, 'kept' | 'startMs'>): readonly FaultResult[] {
+  /** Call it after `ended`. @param zeroMs the zero of the times in the result, by `performance.now()` */
+  results(kept: readonly KeptPhase[], zeroMs: number): readonly FaultResult[] {
     return this.#injected.map(({ fault, servers, startMs, endMs, caughtUpMs, problem }) => {
       // Clients cannot tell faults of the same moment apart, so each of them has the effect of all.
       const together = this.#injected.filter((each) => each.fault.atMs === fault.atMs)
@@ -132,7 +118,7 @@ export class FaultRun implements AsyncDisposable {
         durationMs: endMs - startMs,
         ...(together.length > 1 && { plannedMs: fault.atMs }),
         catchUpMs: caughtUpMs === null ? null : caughtUpMs - endMs,
-        waitMs: Math.max(...this.#waiting.writesMs.map((timesMs) => longestGapMs(timesMs, window))),
+        waitMs: Math.max(...this.#waitingMs.map((timesMs) => longestGapMs(timesMs, window))),
         withoutWritesMs: longestGapMs(this.#writesMs, window),
         withoutReadsMs: longestGapMs(this.#readsMs, window),
         errors: errorsIn(kept, window),
@@ -147,7 +133,7 @@ export class FaultRun implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     this.#over.abort()
     await this.#injecting?.catch(() => undefined)
-    await Promise.all([...this.#clients, this.#waiting].map((each) => each[Symbol.asyncDispose]()))
+    await Promise.all(this.#clients.map((each) => each[Symbol.asyncDispose]()))
   }
 }
 
@@ -165,17 +151,11 @@ export function longestGapMs(timesMs: readonly number[], { fromMs, toMs }: Windo
 }
 
 /** Errors of the load by code. An interval belongs to the period in which it ends. */
-export function errorsIn(phases: readonly Pick<KeptPhase, 'recorded'>[], window: Window): Record<string, number> {
-  const errors: Record<string, number> = {}
-  for (const { startMs, intervalMs, intervals } of phases.flatMap(({ recorded }) => recorded)) {
-    for (const { index, operations } of intervals) {
-      if (!isWithin(startMs - machineOffsetMs() + (index + 1) * intervalMs, window)) continue
-      for (const [code, count] of operations.flatMap((each) => Object.entries(each.errors))) {
-        errors[code] = (errors[code] ?? 0) + count
-      }
-    }
-  }
-  return errors
+export function errorsIn(phases: readonly Pick<KeptPhase, 'recorded'>[], window: Window): FaultResult['errors'] {
+  const within = ({ startMs, intervalMs, intervals }: RecordedPhase) =>
+    intervals.filter(({ index }) => isWithin(startMs - machineOffsetMs() + (index + 1) * intervalMs, window))
+  const intervals = phases.flatMap(({ recorded }) => recorded).flatMap(within)
+  return summedErrors(intervals.flatMap(({ operations }) => operations))
 }
 
 function isWithin(atMs: number, { fromMs, toMs }: Window): boolean {

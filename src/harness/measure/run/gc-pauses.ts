@@ -1,4 +1,5 @@
 import type { BootResult, GcPauses } from '../result/bench-result.ts'
+import { groupsOf } from '../../../base/kernel/groups.ts'
 
 export const GC_PAUSES_MIN = 10
 
@@ -20,9 +21,7 @@ export function gcPausesOf({ phases, events }: Pick<BootResult, 'phases' | 'even
 /** Counts the GC pauses of the server with the most, and finds the longest one of all. */
 export function countedPauses(events: BootResult['events']): Pick<GcPauses, 'count' | 'longestMs'> {
   const pauses = events.filter(({ kind }) => kind === 'gc-pause')
-  const counts = new Map<number, number>()
-  for (const { server } of pauses) counts.set(server, (counts.get(server) ?? 0) + 1)
-  const count = Math.max(0, ...counts.values())
+  const count = Math.max(0, ...groupsOf(pauses, ({ server }) => server).map(({ length }) => length))
   return {
     count,
     longestMs: count === 0 ? null : pauses.reduce((most, { durationMs }) => Math.max(most, durationMs ?? 0), 0),

@@ -222,7 +222,7 @@ async function measureShares(
   for (const percent of percents) {
     await run.measure({
       name: shareName(percent, of),
-      load: { kind: 'open', ratePerSecond: rounded((whole * percent) / 100), arrivals },
+      load: { kind: 'open', ratePerSecond: roundedRate((whole * percent) / 100), arrivals },
       durationMs: lengthMs / percents.length,
     })
   }
@@ -251,7 +251,7 @@ export function expectedLoadMs(plan: RunPlan): number {
 }
 
 /** Three significant digits are enough for a target rate. */
-function rounded(ratePerSecond: number): number {
+export function roundedRate(ratePerSecond: number): number {
   return Math.max(1, Number(ratePerSecond.toPrecision(3)))
 }
 

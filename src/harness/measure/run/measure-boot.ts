@@ -1,12 +1,11 @@
 /** Measures one fresh ensemble: the phases of the planned load, one after the other. */
 import { levelOf } from '../../../plan/workload/full-load.ts'
-import type { Calibration } from '../calibration/plateau-search.ts'
 import type { CopyCheck } from '../../../plan/workload/load/copy-check.ts'
 import { REPLAY, sweptName } from '../../../plan/model/phase-name.ts'
 import { untilAborted } from '../../../base/io/until-aborted.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
 import type { RunPlan, PlannedLoad } from '../../../plan/model/plan.ts'
-import type { BootResult, RateTryResult } from '../result/bench-result.ts'
+import type { BootResult } from '../result/bench-result.ts'
 import { LoadedCosts } from '../costs/loaded-costs.ts'
 import type { LogGrowth } from '../costs/log-growth.ts'
 import { GeneratorPool, type PoolTask } from '../generators/generator-pool.ts'
@@ -15,14 +14,12 @@ import { gcPausesOf } from './gc-pauses.ts'
 import { GrowthWatch } from '../machine/growth-watch.ts'
 import type { PhaseFigures } from '../result/phase-figures.ts'
 import { UseWatch } from './phase-use.ts'
-import type { KeptPhase } from '../result/run-record.ts'
 import { ServerCosts } from './server-costs.ts'
 import { bootResultOf } from '../result/boot-result.ts'
 import { BootRun, type BootOptions } from './boot-run.ts'
 import { removeTree } from '../../ensemble/remote/remove-tree.ts'
 import { clientOf } from '../generators/steady-clients.ts'
 import { findRate, keepsSessions, runLoad, runStep, WARMING } from './load-phases.ts'
-import { appliedCores } from '../../../plan/steps/cpu-limit.ts'
 
 const COSTS = 'costs'
 const REMOVAL_MS = 60_000
@@ -30,26 +27,17 @@ const REMOVAL_MS = 60_000
 const GENERATOR_WARMUP_MS = 500
 const WARMING_ZNODES_MAX = 1_000
 
-export interface MeasuredBoot {
+export interface MeasuredBoot extends Pick<BootRun, 'kept' | 'calibration' | 'knee' | 'tries'> {
   readonly boot: BootResult
   readonly phases: readonly PhaseFigures[]
-  /** The recordings of each phase, for the saved run. */
-  readonly kept: readonly KeptPhase[]
   /** Operations per second; null when not measured, or when no operation succeeded. */
   readonly capacity: number | null
-  readonly calibration: Calibration | null
-  /** The rate of the light load; null without one. */
-  readonly knee: number | null
-  /** The tries of a rate search, in order; empty without a search. */
-  readonly tries: readonly RateTryResult[]
   /** The rate that the search found; null: none, or no search. */
   readonly foundRate: number | null
   readonly tls: AgreedTls | null
   /** Null: no cost depends on it, or it could not be measured. */
   readonly logGrowth: LogGrowth | null
   readonly copy: CopyCheck | undefined
-  /** Start of the load by `performance.now()`, the zero of all times in the result. */
-  readonly startMs: number
 }
 
 /** @throws ZktuneError when a generator failed */
@@ -59,23 +47,20 @@ export async function measureBoot(
   ensemble: Ensemble,
   options: BootOptions,
 ): Promise<MeasuredBoot> {
-  const { signal } = options
+  const { signal, faultRun } = options
   const costs = new ServerCosts(ensemble)
+  // The zero of all times in the result.
   const startMs = performance.now()
   await using use = new UseWatch(ensemble, plan.hosts === undefined)
   using growth = plan.workload.shape.keepCreated === true ? new GrowthWatch(ensemble, startMs) : null
-  const onMeasuring = (): void => {
-    growth?.begin()
-    options.onMeasuring?.()
-  }
-  const run = new BootRun({ costs, use }, ensemble, { ...options, onMeasuring, limitCores: appliedCores(plan) })
+  const run = new BootRun(plan, ensemble, { costs, use, growth }, options)
   await using loaded = LoadedCosts.begin(plan, ensemble, options.costs ?? [])
   let capacity: number | null = null
   let foundRate: number | null = null
   let tls: AgreedTls | null = null
   let boot: BootResult | null = null
   const endOfPhases = async (): Promise<BootResult> => {
-    await options.untilSettled?.()
+    await faultRun?.ended()
     const counters = await ensemble.counters()
     const result = await bootResultOf(ensemble, costs, run, { startMs, counters, hostUse: options.hostUse ?? null })
     return {
@@ -87,7 +72,7 @@ export async function measureBoot(
   }
   const tasks = poolTasksOf(plan, task, loaded !== null)
   for (const each of tasks) {
-    if (signal?.aborted === true && run.phases.length > 0) break
+    if (signal.aborted && run.phases.length > 0) break
     tls = await withGenerators({ plan, task: each.task, ensemble }, run, options, async () => {
       if (each.name !== null) await runStep(plan, run, each.name)
       else capacity = await runLoad(plan, run, options)
@@ -97,11 +82,12 @@ export async function measureBoot(
       const result = await endOfPhases()
       boot = { ...result, costs: [...(result.costs ?? []), ...(await run.measureCosts(loaded))] }
     })
-    const isStep = plan.load.kind === 'sweep' && each !== tasks.at(-1) && signal?.aborted !== true
+    const isStep = plan.load.kind === 'sweep' && each !== tasks.at(-1) && !signal.aborted
     if (isStep && run.pool !== null) await removeLoad(ensemble, task, run.pool.root)
   }
+  boot ??= await endOfPhases()
   return {
-    boot: boot ?? (await endOfPhases()),
+    boot: faultRun === null ? boot : { ...boot, faults: faultRun.results(run.kept, startMs) },
     phases: run.figures,
     kept: run.kept,
     capacity,
@@ -112,7 +98,6 @@ export async function measureBoot(
     tls,
     logGrowth: loaded?.logGrowth ?? null,
     copy: options.copy?.check,
-    startMs,
   }
 }
 
@@ -171,8 +156,8 @@ async function withGenerators(
   let pool = GeneratorPool.start(task, count, options)
   const cut = (): void => pool.cut()
   const open = async (): Promise<AgreedTls | null> => {
-    if (signal?.aborted === true) cut()
-    const tls = signal === null ? await pool.open() : await untilAborted(pool.open(), signal)
+    if (signal.aborted) cut()
+    const tls = await untilAborted(pool.open(), signal)
     run.pool = pool
     return tls
   }
@@ -185,14 +170,14 @@ async function withGenerators(
     await open()
     await run.probe({ name: WARMING, load: { kind: 'closed' }, durationMs: GENERATOR_WARMUP_MS })
   }
-  signal?.addEventListener('abort', cut, { once: true })
+  signal.addEventListener('abort', cut, { once: true })
   try {
     const tls = await open()
-    if (signal?.aborted !== true) await work()
-    if (signal?.aborted !== true) await pool.close()
+    if (!signal.aborted) await work()
+    if (!signal.aborted) await pool.close()
     return tls
   } finally {
-    signal?.removeEventListener('abort', cut)
+    signal.removeEventListener('abort', cut)
     await pool[Symbol.asyncDispose]()
   }
 }

@@ -7,6 +7,7 @@ import { increaseOf, serverFigures, syncMeanMsOf, type ServerFigures } from '../
 import { CoreUse } from '../machine/core-search.ts'
 import { PauseMeter, type MachinePauses } from '../machine/pause-meter.ts'
 import { breakdownBetween } from '../result/phase-breakdown.ts'
+import { sumOf, highest } from '../../../base/kernel/amounts.ts'
 
 export interface PhaseUse {
   /** The time that these figures cover: the phase with its cut warm-up and its last replies. */
@@ -104,30 +105,30 @@ export class UseWatch implements AsyncDisposable {
       const [, usage] = await Promise.all([this.#endSpan(), this.#ensemble.usage()])
       const after = { usage, counters: counters && (await this.#ensemble.counters()) }
       const spans = this.#spans
-      const spanMs = sum(spans, ({ ms }) => ms)
+      const spanMs = sumOf(spans, ({ ms }) => ms)
       const seconds = spanMs / 1_000
       const ids = new Set([...after.usage.keys(), ...(after.counters?.keys() ?? [])])
       const servers = [...ids].map((id) => serverUse(id, before, after, spanMs))
       const breakdown = counters && after.counters && breakdownBetween(counters, after.counters)
       const counted = { seconds, servers, ...(breakdown && { breakdown }) }
       if (this.#pauses === null) return { ...counted, machine: null }
-      const busyShare = sum(spans, (span) => span.busyShare * span.ms) / spanMs
+      const busyShare = sumOf(spans, (span) => span.busyShare * span.ms) / spanMs
       const pauses = {
-        count: sum(spans, (span) => span.pauses?.count ?? 0),
-        totalMs: sum(spans, (span) => span.pauses?.totalMs ?? 0),
+        count: sumOf(spans, (span) => span.pauses?.count ?? 0),
+        totalMs: sumOf(spans, (span) => span.pauses?.totalMs ?? 0),
         longestMs: Math.max(...spans.map((span) => span.pauses?.longestMs ?? 0)),
       }
       const cores = exactCores()
       const local = servers.filter(({ id }) => after.usage.has(id))
-      const ownCores = sum(local, (each) => each.cores ?? Number.NaN)
-      const ownShare = (ownCores + (generatorSeconds + sum(spans, (span) => span.ownSeconds)) / seconds) / cores
+      const ownCores = sumOf(local, (each) => each.cores ?? Number.NaN)
+      const ownShare = (ownCores + (generatorSeconds + sumOf(spans, (span) => span.ownSeconds)) / seconds) / cores
       const threads = local.flatMap(({ id }) => threadsBetween(before.usage.get(id), after.usage.get(id)))
-      const runs = sum(threads, (each) => each.runs)
+      const runs = sumOf(threads, (each) => each.runs)
       const machine = {
         cores,
         busyShare,
         otherShare: Number.isNaN(ownShare) ? null : Math.max(0, busyShare - ownShare),
-        coreWaitUs: runs === 0 ? null : (1_000 * sum(threads, (each) => each.waitMs)) / runs,
+        coreWaitUs: runs === 0 ? null : (1_000 * sumOf(threads, (each) => each.waitMs)) / runs,
         pauses,
       }
       return { ...counted, machine }
@@ -167,9 +168,8 @@ function serverUse(id: number, before: UseSample, after: UseSample, spanMs: numb
   const last = after.usage.get(id)
   const from = first?.cpuSeconds ?? null
   const to = last?.cpuSeconds ?? null
-  const [busiest] = threadsBetween(first, last)
-    .filter(({ name }) => !BACKGROUND_THREAD.test(name))
-    .sort((one, other) => other.cpuMs - one.cpuMs)
+  const threads = threadsBetween(first, last).filter(({ name }) => !BACKGROUND_THREAD.test(name))
+  const busiest = highest(threads, ({ cpuMs }) => cpuMs)
   const earlier = before.counters?.get(id) ?? null
   const later = after.counters?.get(id) ?? null
   return {
@@ -216,20 +216,18 @@ function threadsBetween(first: ServerUse | undefined, last: ServerUse | undefine
   })
 }
 
-function sum<T>(items: readonly T[], of: (item: T) => number): number {
-  return items.reduce((total, item) => total + of(item), 0)
-}
-
 /**
  * The CPU time of all servers without their JIT compilers, which take up to half of it in a young JVM and rest in production.
  * @returns NaN if the time of a server is unknown
  */
 export function warmCpuSeconds(before: ReadonlyMap<number, ServerUse>, after: ReadonlyMap<number, ServerUse>): number {
-  return sum([...after], ([id, last]) => {
+  return sumOf([...after], ([id, last]) => {
     const first = before.get(id)
     const compilers = threadsBetween(first, last).filter(({ name }) => COMPILER_THREAD.test(name))
     return (
-      (last.cpuSeconds ?? Number.NaN) - (first?.cpuSeconds ?? Number.NaN) - sum(compilers, ({ cpuMs }) => cpuMs) / 1_000
+      (last.cpuSeconds ?? Number.NaN) -
+      (first?.cpuSeconds ?? Number.NaN) -
+      sumOf(compilers, ({ cpuMs }) => cpuMs) / 1_000
     )
   })
 }

@@ -73,9 +73,10 @@ export interface OpenOptions extends RunOptions {
   readonly needsNewJvms?: boolean
 }
 
-export interface RunBenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit' | 'onLeftBehind' | 'onHostLost'> {
+export interface RunBenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit' | 'onHostLost'> {
+  readonly onLeftBehind?: RunOptions['onLeftBehind']
   /** The machines of a plan with hosts. */
-  readonly hosts?: RunHosts
+  readonly hosts?: RunHosts | undefined
   /** With it, a disturbed run is repeated or gives a partial result. Absent: it rejects with `Disturbed`. */
   readonly disturbances?: DisturbanceLog
   /** Those of the check before the run, for the result. */
@@ -109,11 +110,11 @@ export interface RunBenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit
   /** See `BootOptions`. */
   readonly hasColdJvms?: boolean | undefined
   /** The parent folder for the saved run; absent: the run is not saved. */
-  readonly results?: string
+  readonly results?: string | undefined
   /** @param folder the folder of this run, as soon as it exists */
   readonly onRecord?: (folder: string) => void
   /** Called once when the run cannot be saved. The run then continues. Absent: it fails. */
-  readonly onUnsaved?: (error: ZktuneError) => void
+  readonly onUnsaved?: ((error: ZktuneError) => void) | undefined
   readonly onProgress?: (progress: BenchProgress) => void
   readonly onFault?: (progress: FaultProgress) => void
   /** Called when an ensemble is ready and the load begins. */
@@ -122,7 +123,7 @@ export interface RunBenchOptions extends Pick<RunOptions, 'keep' | 'onServerExit
    * Aborted while the first ensemble starts: the run rejects with Interrupted. Later: it resolves early with a partial result
    * (`partial` is true).
    */
-  readonly signal?: AbortSignal
+  readonly signal?: AbortSignal | undefined
 }
 
 /**
@@ -140,11 +141,8 @@ export async function runBench(planned: RunPlan, given: RunBenchOptions = {}): P
   checkCosts(costs, plan)
   checkSessionRoom(plan)
   const faults = plannedFaults(plan)
-  await watched(
-    plan,
-    () => checkMachines(plan, faults, options),
-    () => options.disturbances !== undefined,
-  )
+  const toleratesSuspension = (): boolean => options.disturbances !== undefined
+  await watched(plan, () => checkMachines(plan, faults, options), toleratesSuspension)
   if ((plan.state?.tree ?? null) !== null) report(options, { phase: 'writing the tree of the servers', totalMs: null })
   await preparedTree(plan, options.signal)
   const startedAt = new Date().toISOString()
@@ -152,27 +150,11 @@ export async function runBench(planned: RunPlan, given: RunBenchOptions = {}): P
   const save = saverOf(options)
   const record = results === undefined ? null : save(() => RunRecord.begin(results, plan, startedAt))
   if (record !== null) options.onRecord?.(record.folder)
-  const disk = await watched(
-    plan,
-    () => probe(plan, options),
-    () => options.disturbances !== undefined,
-  )
+  const disk = await watched(plan, () => probe(plan, options), toleratesSuspension)
   const boots = await measureRuns(plan, options, (repeat, { measured, logs }) =>
     save(() => record?.addBoot(repeat, measured.kept, logs)),
   )
-  const figures = resultOf(plan, {
-    startedAt,
-    disk,
-    boots,
-    thresholds: options.thresholds ?? [],
-    isPartial: options.signal?.aborted === true || options.disturbances?.hasEnded === true,
-    hosts: options.hosts ?? null,
-  })
-  const result = {
-    ...figures,
-    ...options.disturbances?.fields(),
-    ...findingFields(options.machineFindings ?? [], otherProgramsShare(figures)),
-  }
+  const result = resultOf(plan, boots, { startedAt, disk }, options)
   save(() => record?.end(result))
   return result
 }
@@ -232,8 +214,6 @@ async function measureRun(
   const { disturbances } = options
   const repeat = earlier.length + 1
   const faults = plannedFaults(plan)
-  const capacity = options.capacity ?? earlier[0]?.capacity ?? null
-  const knee = options.knee ?? earlier[0]?.knee ?? null
   const loaded = atCalibratedLevel(plan, earlier)
   const killed = new Set<number>()
   const lost = new LostServers(plan)
@@ -256,8 +236,7 @@ async function measureRun(
   // Beside servers that start in a fraction of a second, they would distort the time of the start.
   const earlyCount = plan.apache === null || options.hosts !== undefined ? 0 : levelOf(loaded).generators
   await using early = new EarlyGenerators(Math.min(earlyCount, plan.workload.sessions))
-  const places = options.hosts ?? early
-  await using ensemble = await boot(plan, repeat, { ...options, ...startOptionsFor(faults), onServerExit, onHostLost })
+  await using ensemble = await boot(plan, repeat, { ...startOptionsFor(faults), onServerExit, onHostLost }, options)
   const failureOf = async (): Promise<ZktuneError | null> => {
     const failure = (options.signal?.aborted === true ? null : watch.found()) ?? (await lost.error(ensemble))
     const crash = endings.find(({ kind }) => kind === 'crashed-server')
@@ -275,16 +254,20 @@ async function measureRun(
     waiting: clientOnEachServer(plan),
   })
   const task = await taskOf(plan, ensemble, options.checkPace)
-  const measured = await measureEnd(
-    await measure(loaded, task, ensemble, { repeat, capacity, knee, faultRun, places }, { ...options, signal }).catch(
-      async (error: unknown) => {
-        throw (await failureOf()) ?? error
-      },
-    ),
-    { plan, task, ensemble },
-    { ...options, signal },
-    (id) => killed.add(id),
-  )
+  const runOptions = { ...options, signal }
+  const phases = await measureBoot(loaded, task, ensemble, {
+    ...runOptions,
+    ...progressHooks(nthText(plan, repeat), options),
+    capacity: options.capacity ?? earlier[0]?.capacity ?? null,
+    knee: options.knee ?? earlier[0]?.knee ?? null,
+    places: options.hosts ?? early,
+    copy: options.readFacts && new CopyWatch(loaded, ensemble, options.readFacts),
+    hostUse: options.hosts?.watchUse() ?? null,
+    faultRun,
+  }).catch(async (error: unknown) => {
+    throw (await failureOf()) ?? error
+  })
+  const measured = await measureEnd(phases, { plan, task, ensemble }, runOptions, (id) => killed.add(id))
   // Before the ensemble is closed, which deletes the server logs.
   const logs = options.results === undefined ? new Map<number, string>() : await ensemble.logs()
   return { measured, logs, failure: await failureOf() }
@@ -333,22 +316,16 @@ async function probe(plan: RunPlan, options: RunBenchOptions): Promise<DiskResul
   return await probeDisks(foldersOf(plan), writesOf(plan.workload), PROBE_MS, options.signal ?? null)
 }
 
-async function boot(
-  plan: RunPlan,
-  repeat: number,
-  options: RunBenchOptions & Pick<RunOptions, 'hasRelays'>,
-): Promise<Ensemble> {
-  const { keep, hasRelays, onServerExit, onHostLost, onLeftBehind, signal, hosts } = options
+async function boot(plan: RunPlan, repeat: number, own: RunOptions, options: RunBenchOptions): Promise<Ensemble> {
+  const { keep, onLeftBehind, signal, hosts } = options
   const opens = options.opens ?? hosts?.open.bind(hosts) ?? openEnsemble
   const doing = plan.remote === null ? `starting ${ensembleSizeText(plan)}` : `connecting to ${plan.remote.connect}`
   report(options, { phase: nthText(plan, repeat) + doing, totalMs: null })
   return await opens(withCounters(plan), {
+    ...own,
     boundsDisk: true,
     ...(options.costs?.some((name) => costNamed(name).needsNewJvms) === true ? { needsNewJvms: true } : {}),
     ...(keep === undefined ? {} : { keep }),
-    ...(hasRelays === undefined ? {} : { hasRelays }),
-    ...(onServerExit === undefined ? {} : { onServerExit }),
-    ...(onHostLost === undefined ? {} : { onHostLost }),
     ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
     ...(signal === undefined ? {} : { signal }),
   })
@@ -445,84 +422,47 @@ export async function taskOf(plan: RunPlan, ensemble: Ensemble, checkPace?: Chec
   }
 }
 
-async function measure(
-  plan: RunPlan,
-  task: PoolTask,
-  ensemble: Ensemble,
-  {
-    repeat,
-    capacity,
-    knee,
-    faultRun,
-    places = null,
-  }: Pick<BootOptions, 'capacity' | 'knee' | 'places'> & {
-    readonly repeat: number
-    readonly faultRun: FaultRun | null
-  },
-  options: RunBenchOptions,
-): Promise<MeasuredBoot> {
-  const nth = nthText(plan, repeat)
-  let current: { readonly name: string; readonly totalMs: number | null } | null = null
-  const copy = options.readFacts && new CopyWatch(plan, ensemble, options.readFacts)
-  const measured = await measureBoot(plan, task, ensemble, {
-    copy,
-    capacity,
-    knee,
-    places,
-    costs: options.costs ?? [],
-    effort: options.effort,
-    pacing: options.pacing,
-    hasColdJvms: options.hasColdJvms,
-    hostUse: options.hosts?.watchUse() ?? null,
-    signal: options.signal ?? null,
-    onMeasuring: () => faultRun?.begin(),
-    untilSettled: async () => await faultRun?.ended(),
-    onPhase: ({ name, durationMs }) => {
-      current = { name, totalMs: durationMs }
-      report(options, { phase: nth + phaseWords(name), totalMs: durationMs })
+/** @param nth see `nthText` */
+function progressHooks(nth: string, options: RunBenchOptions): Required<Pick<BootOptions, 'onPhase' | 'onProgress'>> {
+  let current: Parameters<BootOptions['onPhase']>[0] | null = null
+  return {
+    onPhase: (phase) => {
+      current = phase
+      report(options, { phase: nth + phaseWords(phase.name), totalMs: phase.durationMs })
     },
     onProgress: (progress) => {
-      const totalMs = current?.name === progress.phase ? current.totalMs : null
+      const totalMs = current?.name === progress.phase ? current.durationMs : null
       report(options, { ...progress, phase: nth + phaseWords(progress.phase), totalMs })
     },
-  })
-  if (faultRun === null) return measured
-  return { ...measured, boot: { ...measured.boot, faults: faultRun.results(measured) } }
+  }
 }
 
 function resultOf(
   plan: RunPlan,
-  run: {
-    readonly startedAt: string
-    readonly disk: DiskResult | null
-    readonly boots: readonly MeasuredBoot[]
-    readonly thresholds: readonly Threshold[]
-    readonly isPartial: boolean
-    readonly hosts: RunHosts | null
-  },
+  runs: readonly MeasuredBoot[],
+  { startedAt, disk }: Pick<BenchResult, 'startedAt' | 'disk'>,
+  { hosts, thresholds = [], machineFindings = [], signal, disturbances }: RunBenchOptions,
 ): BenchResult {
-  const own = run.hosts?.environment() ?? environmentOf(foldersOf(plan))
+  const own = hosts?.environment() ?? environmentOf(foldersOf(plan))
   const environment = {
     ...own,
     // The file systems of this machine say nothing about remote servers.
     ...(plan.remote === null ? {} : { dataFileSystem: null, logFileSystem: null, isLogApart: null }),
-    tls: run.boots[0]?.tls ?? null,
+    tls: runs[0]?.tls ?? null,
   }
-  const boots = run.boots.map(({ boot }) => boot)
-  const names = [...new Set(run.boots.flatMap(({ phases }) => phases.map(({ name }) => name)))]
-  const phases = names.map((name) => ({
-    ...PhaseFigures.merged(
-      run.boots.flatMap(({ phases: measured }) => measured.filter((phase) => phase.name === name)),
-    ).result(),
+  const boots = runs.map(({ boot }) => boot)
+  const figures = runs.flatMap((run) => run.phases)
+  const phases = [...new Set(figures.map(({ name }) => name))].map((name) => ({
+    ...PhaseFigures.merged(figures.filter((phase) => phase.name === name)).result(),
     latencyMarks: latencyMarks(boots.flatMap((each) => each.phases.filter((phase) => phase.name === name))),
   }))
   const headline = headlineOf({ phases, boots })
-  const copy = leadingCopy(run.boots.map((each) => each.copy))
-  const machines = { disk: run.disk, ...(run.hosts === null ? {} : { hosts: run.hosts.results(plan) }) }
+  const copy = leadingCopy(runs.map((each) => each.copy))
+  const machines = { disk, ...(hosts && { hosts: hosts.results(plan) }) }
   return {
     schemaVersion: 1,
     command: 'bench',
-    startedAt: run.startedAt,
+    startedAt,
     seed: plan.seed,
     plan,
     environment,
@@ -530,16 +470,18 @@ function resultOf(
     ...machines,
     headline,
     ...(copy && { copy }),
-    ...(run.boots[0]?.calibration && { calibration: run.boots[0].calibration }),
-    bottleneck: bottleneckOf({ plan: atCalibratedLevel(plan, run.boots), ...machines, headline, boots }),
+    ...(runs[0]?.calibration && { calibration: runs[0].calibration }),
+    bottleneck: bottleneckOf({ plan: atCalibratedLevel(plan, runs), ...machines, headline, boots }),
     ...runBreakdown({ headline, boots }),
     phases,
     boots,
-    rateSearch: rateSearchOf(plan, run.boots),
+    rateSearch: rateSearchOf(plan, runs),
     scalability: scalabilityOf(plan, boots),
-    thresholds: (plan.load.kind === 'sweep' ? judgeSteps : judge)(run.thresholds, { phases, headline, boots }),
+    thresholds: (plan.load.kind === 'sweep' ? judgeSteps : judge)(thresholds, { phases, headline, boots }),
     notHonoured: plan.notHonoured,
-    partial: run.isPartial,
+    partial: signal?.aborted === true || disturbances?.hasEnded === true,
+    ...disturbances?.fields(),
+    ...findingFields(machineFindings, otherProgramsShare({ plan, boots })),
   }
 }
 

@@ -5,6 +5,7 @@
 import { median } from 'simple-statistics'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
 import type { PoolPhase } from '../generators/generator-pool.ts'
+import { sumOf } from '../../../base/kernel/amounts.ts'
 
 /** One step of the warm-up load. */
 export interface WarmupStep {
@@ -122,12 +123,10 @@ async function compilersSince(ensemble: Pick<Ensemble, 'usage'>): Promise<() => 
 /** The compilation time of all servers; null when one does not report it. */
 async function compiledMs(ensemble: Pick<Ensemble, 'usage'>): Promise<number | null> {
   const servers = [...(await ensemble.usage()).values()]
-  if (servers.length === 0) return null
-  return servers.reduce<number | null>((sum, { compilationMs }) => {
-    return sum === null || compilationMs === null ? null : sum + compilationMs
-  }, 0)
+  const timesMs = servers.flatMap(({ compilationMs }) => compilationMs ?? [])
+  return servers.length === 0 || timesMs.length < servers.length ? null : sumOf(timesMs, (ms) => ms)
 }
 
 function medianRate(steps: readonly WarmupStep[]): number {
-  return steps.length === 0 ? 0 : median(steps.map(({ opsPerSecond }) => opsPerSecond))
+  return median(steps.map(({ opsPerSecond }) => opsPerSecond))
 }
