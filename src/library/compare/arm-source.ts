@@ -9,7 +9,7 @@ import { refuseFlags } from '../../plan/profiles/engine-flags.ts'
 import { refuseUnlessCan } from '../../plan/model/engine.ts'
 import { ProfileLibrary } from '../../plan/profiles/library.ts'
 import { readProfile } from '../../plan/profiles/profile-text.ts'
-import { type Profile, BASE_PROFILES } from '../../plan/profiles/profile.ts'
+import { BASE_PROFILES } from '../../plan/profiles/profile.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { equallyScaled } from '../../plan/steps/state-fit.ts'
 import type { Arm } from '../../tools/compare/arm.ts'
@@ -79,8 +79,12 @@ export function readArms(typed: readonly string[], given: ArmFlags, problems: Pr
   }
   const addresses = names.filter(isRunningEnsemble)
   if (addresses.length > 0) return runningArms(names, addresses, flags, problems)
-  refuseRemote(flags, problems)
-  if (flags.engine === 'remote') return []
+  if (flags.engine === 'remote') {
+    const what = 'files and profiles need test servers, and these are already running'
+    const mend = 'Specify the addresses as arguments: zktune compare host:port host:port --allow-remote-writes.'
+    problems.push({ code: 'NotSupported', where: '--engine remote', what, mend })
+    return []
+  }
   const arms = armsOf(
     names.map((name) => ({ name, argument: name, flags })),
     problems,
@@ -232,30 +236,14 @@ function flagsOfConfiguration(name: string, flags: CompareFlags, problems: Probl
   const kind = armKind(name)
   if (kind === 'zoo.cfg') return { config: name }
   if (BASE_PROFILES.includes(name)) return { profile: [name, ...(flags.profile ?? [])] }
-  if (profileOf(name, kind).concern !== 'workload')
-    return { profile: [...(flags.profile ?? []), asArgument(name, kind)] }
+  const isFile = kind === 'profile-file'
+  const { concern } = isFile
+    ? readProfile(readProfileFile(name))
+    : new ProfileLibrary(readShippedProfiles()).get(name, `zktune compare ${name}`)
+  // `./` makes a file name without a folder a path.
+  const argument = isFile && !name.includes('/') ? `./${name}` : name
+  if (concern !== 'workload') return { profile: [...(flags.profile ?? []), argument] }
   const what = `"${name}" is a workload profile, and all configurations must have the same workload`
   problems.push({ code: 'UsageConflict', where: name, what, mend: `Use --workload ${name}.` })
   return null
-}
-
-/** `./` makes a file name without a folder a path. */
-function asArgument(name: string, kind: 'profile-file' | 'profile'): string {
-  return kind === 'profile-file' && !name.includes('/') ? `./${name}` : name
-}
-
-function profileOf(name: string, kind: 'profile-file' | 'profile'): Profile {
-  if (kind === 'profile-file') return readProfile(readProfileFile(name))
-  return new ProfileLibrary(readShippedProfiles()).get(name, `zktune compare ${name}`)
-}
-
-function refuseRemote({ engine }: CompareFlags, problems: Problem[]): void {
-  const mend = 'Specify the addresses as arguments: zktune compare host:port host:port --allow-remote-writes.'
-  if (engine === 'remote')
-    problems.push({
-      code: 'NotSupported',
-      where: '--engine remote',
-      what: 'files and profiles need test servers, and these are already running',
-      mend,
-    })
 }

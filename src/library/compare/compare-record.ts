@@ -7,6 +7,11 @@ import { resultText } from '../../harness/measure/result/read-run.ts'
 import { onDisk, RESULT_FILE } from '../../harness/measure/result/run-record.ts'
 import type { CompareResult, TrialRecord } from '../../tools/compare/compare-result.ts'
 import { upgradeComparison } from './upgrade-comparison.ts'
+import type { ProgressListener } from '../call/caller.ts'
+import { type Problem, gather } from '../../base/kernel/problems.ts'
+import { errorText } from '../../base/kernel/errors.ts'
+import type { FinishedRun } from '../plan/run-plan.ts'
+import type { TrialOptions } from '../../harness/trial/trial.ts'
 
 /**
  * The folder of a saved comparison. Each part is written as soon as it exists.
@@ -19,40 +24,55 @@ import { upgradeComparison } from './upgrade-comparison.ts'
  * ```
  */
 export class CompareRecord {
-  readonly folder: string
+  /** Null: nothing is saved. */
+  readonly #folder: string | null
+  readonly #progress: ProgressListener
+  readonly #leftBehind: Problem[] = []
+  /** A failure does not stop later writes, because a full disk can have room again for the result. */
+  readonly #unsaved: Problem[] = []
 
-  private constructor(folder: string) {
-    this.folder = folder
-  }
-
-  /** @throws ZktuneError DiskFailed */
-  static begin(parent: string, seed: number, command: CompareResult['command'] = 'compare'): CompareRecord {
+  /** @param parent null: nothing is saved @throws ZktuneError DiskFailed */
+  constructor(parent: string | null, seed: number, command: CompareResult['command'], progress: ProgressListener) {
     const time = new Date().toISOString().slice(0, 19).replaceAll(':', '-')
-    const name = `${time}-${command}-${seed}`
-    return onDisk(parent, 'the comparison', () => {
-      let folder = join(parent, name)
-      for (let copy = 2; existsSync(folder); copy++) folder = join(parent, `${name}-${copy}`)
-      makeFolders(join(folder, 'trials'))
-      return new CompareRecord(folder)
-    })
+    this.#folder = parent === null ? null : newFolder(parent, `${time}-${command}-${seed}`)
+    this.#progress = progress
   }
 
-  /** The folder for the runs of the trials. */
-  get trials(): string {
-    return join(this.folder, 'trials')
+  /** With these, the trials save their runs and report their problems here. */
+  get options(): Pick<TrialOptions, 'results' | 'onUnsaved' | 'onLeftBehind'> {
+    return {
+      results: this.#folder === null ? undefined : join(this.#folder, 'trials'),
+      onUnsaved: (error) => this.#unsaved.push(error),
+      onLeftBehind: (error) => {
+        this.#leftBehind.push(error)
+        this.#progress.note(errorText(error))
+      },
+    }
   }
 
-  /** @throws ZktuneError DiskFailed */
   addTrial(trial: TrialRecord): void {
-    const file = join(this.folder, 'trials.jsonl')
-    onDisk(file, 'the comparison', () => appendFileSync(file, `${JSON.stringify(trial)}\n`))
+    this.#save('trials.jsonl', (file) => appendFileSync(file, `${JSON.stringify(trial)}\n`))
   }
 
-  /** @throws ZktuneError DiskFailed */
-  end(result: CompareResult): void {
-    const file = join(this.folder, RESULT_FILE)
-    onDisk(file, 'the comparison', () => writeOutputFile(file, `${JSON.stringify(result, null, 2)}\n`))
+  end(result: CompareResult): FinishedRun<CompareResult> {
+    this.#save(RESULT_FILE, (file) => writeOutputFile(file, `${JSON.stringify(result, null, 2)}\n`))
+    this.#progress.end()
+    const unsaved = this.#unsaved.slice(0, 1)
+    return { result, folder: unsaved.length === 0 ? this.#folder : null, leftBehind: this.#leftBehind, unsaved }
   }
+
+  #save(name: string, write: (file: string) => void): void {
+    if (this.#folder === null) return
+    const file = join(this.#folder, name)
+    gather(this.#unsaved, () => onDisk(file, 'the comparison', () => write(file)))
+  }
+}
+
+function newFolder(parent: string, name: string): string {
+  let folder = join(parent, name)
+  for (let copy = 2; existsSync(folder); copy++) folder = join(parent, `${name}-${copy}`)
+  onDisk(parent, 'the comparison', () => makeFolders(join(folder, 'trials')))
+  return folder
 }
 
 /**

@@ -1,6 +1,5 @@
 import { durationText } from '../../base/kernel/duration-text.ts'
-import { errorText } from '../../base/kernel/errors.ts'
-import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { counted } from '../../base/text/numbers.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
@@ -57,43 +56,17 @@ export async function compare(
 
 /** Measures and saves a comparison. */
 export async function runComparison(
-  { request, failOn }: PlannedComparison,
-  flags: Pick<CompareFlags, 'results'>,
-  caller: Caller,
-): Promise<Compared> {
-  const { arms } = request
-  // All configurations share one --engine.
-  const [first] = arms
-  // All configurations run on the same machines, which stay connected between the trials.
-  const hosts = first === undefined ? null : await openHosts(first.plan, caller)
-  try {
-    if (hosts === null) for (const { plan } of arms) await requireEngine(plan)
-    const placed = hosts === null ? request : { ...request, arms: await armsOn(hosts, arms) }
-    return await measure({ request: placed, failOn }, hosts, flags, caller)
-  } finally {
-    await hosts?.[Symbol.asyncDispose]()
-  }
-}
-
-async function armsOn(hosts: ConnectedHosts, arms: readonly Arm[]): Promise<readonly Arm[]> {
-  for (const { plan } of arms.slice(1)) await hosts.lookForProvider(plan)
-  const problems: Problem[] = []
-  const equal = withEqualConditions(
-    arms.map((arm) => ({ ...arm, plan: hosts.planned(arm.plan) })),
-    problems,
-  )
-  throwProblems(problems)
-  return withEqualState(equal)
-}
-
-async function measure(
-  { request, failOn }: PlannedComparison,
-  hosts: ConnectedHosts | null,
+  { request: planned, failOn }: PlannedComparison,
   flags: Pick<CompareFlags, 'results'>,
   caller: Caller,
 ): Promise<Compared> {
   const { progress, signal } = caller
-  const { arms } = request
+  // All configurations share one --engine, and run on the same machines, which stay connected between the trials.
+  const [first] = planned.arms
+  await using hosts = first === undefined ? null : await openHosts(first.plan, caller)
+  if (hosts === null) for (const { plan } of planned.arms) await requireEngine(plan)
+  const arms = hosts === null ? planned.arms : await armsOn(hosts, planned.arms)
+  const request = { ...planned, arms }
   const { runCompare } = await import('../../tools/compare/run-compare.ts')
   const { copyFacts } = await import('../../tools/production/copy-facts.ts')
   if (arms[0] !== undefined) noteState(arms[0].plan, false, caller)
@@ -106,34 +79,23 @@ async function measure(
   // A damaged snapshot is no fault of a configuration.
   for (const { plan } of arms) await preparedTree(plan, signal)
   const trips = await roundTripsOf(request, caller)
-  const record =
-    parent === null
-      ? null
-      : CompareRecord.begin(parent, seedOf(arms), request.sweep?.kind === 'curve' ? 'sweep' : 'compare')
+  const command = request.sweep?.kind === 'curve' ? 'sweep' : 'compare'
+  const record = new CompareRecord(parent, first?.plan.seed ?? 0, command, progress)
   const pairs = new CompareProgress(progress, request)
-  const leftBehind: Problem[] = []
-  const unsaved: Problem[] = []
-  const save = (work: () => void): void => {
-    // A full disk can have room again for the result.
-    gather(unsaved.length === 0 ? unsaved : [], work)
-  }
   const measured = await runCompare(request, {
     readFacts: copyFacts,
     machineFindings,
     disturbances: new DisturbanceLog(signal, (disturbance) => pairs.onRepeat(disturbance)),
     signal,
     ...(hosts === null ? {} : { hosts }),
-    ...(record === null ? {} : { results: record.trials }),
+    ...record.options,
     onProgress: (step) => {
       if (progress.isInteractive) progress.show(step)
     },
     onTrial: (trial) => {
-      save(() => record?.addTrial(trial))
+      record.addTrial(trial)
       if (trial.kind === 'failed')
         progress.note(`${armName(arms, trial.arm)} failed (${trial.why ?? ''}): ${trial.what?.split('\n')[0] ?? ''}`)
-    },
-    onUnsaved: (error) => {
-      if (unsaved.length === 0) unsaved.push(error)
     },
     onNewJvms: (text) => progress.note(text),
     onTrialEnd: (trial) => {
@@ -142,19 +104,23 @@ async function measure(
     },
     onVoid: (reason) => pairs.onVoid(reason),
     onBlock: (block, trials) => pairs.onBlock(block, trials),
-    onLeftBehind: (error) => {
-      leftBehind.push(error)
-      progress.note(errorText(error))
-    },
   })
-  const result = {
+  return record.end({
     ...measured,
     arms: measured.arms.map((arm, index) => ({ ...arm, ...(trips[index] && { roundTripsUs: trips[index] }) })),
     design: { ...measured.design, ...(failOn.length > 0 && { failOn }) },
-  }
-  save(() => record?.end(result))
-  progress.end()
-  return { result, folder: unsaved.length === 0 ? (record?.folder ?? null) : null, leftBehind, unsaved }
+  })
+}
+
+async function armsOn(hosts: ConnectedHosts, arms: readonly Arm[]): Promise<readonly Arm[]> {
+  for (const { plan } of arms.slice(1)) await hosts.lookForProvider(plan)
+  const problems: Problem[] = []
+  const equal = withEqualConditions(
+    arms.map((arm) => ({ ...arm, plan: hosts.planned(arm.plan) })),
+    problems,
+  )
+  throwProblems(problems)
+  return withEqualState(equal)
 }
 
 /** Also finds a dead side before any test data exists. @returns one entry for each running ensemble that is compared */
@@ -181,8 +147,4 @@ function gateText(request: CompareRequest): string {
   const most = pairsLimit(request.length)
   const timeOf = (pairs: number): string => durationText(Math.ceil(plannedMs(request, pairs) / 60_000) * 60_000)
   return `--fail-on: ${least} to ${most} pairs, about ${timeOf(least)} to ${timeOf(most)}. The comparison ends as soon as the verdict is certain.`
-}
-
-function seedOf([first]: readonly Arm[]): number {
-  return first?.plan.seed ?? 0
 }

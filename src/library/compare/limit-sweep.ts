@@ -1,6 +1,6 @@
 /** `bench --sweep KEY=A..B --threshold …`: the largest or the smallest value that passes. Each try is a sweep of one point and one round. */
-import { errorText, ZktuneError } from '../../base/kernel/errors.ts'
-import { gather, throwProblems, type Problem } from '../../base/kernel/problems.ts'
+import { ZktuneError } from '../../base/kernel/errors.ts'
+import { gather, type Problem, InvalidInput } from '../../base/kernel/problems.ts'
 import { RangeSearch } from '../../base/stats/range-search.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { scaleGap } from '../../plan/model/state-text.ts'
@@ -68,9 +68,7 @@ export async function searchLimit(
   const parent = savingParent(flags.results, caller)
   const findings = await checkedMachine([plan], caller)
   const disturbances = new DisturbanceLog(signal, (disturbance) => progress.note(repeatText(disturbance, 'try')))
-  const record = parent === null ? null : CompareRecord.begin(parent, plan.seed, 'sweep')
-  const leftBehind: Problem[] = []
-  const unsaved: Problem[] = []
+  const record = new CompareRecord(parent, plan.seed, 'sweep', progress)
   const tried = new Map<number, TriedValue>()
   let lost: string | null = null
   progress.note(`Searching the limit of ${range.key}, from ${range.valueOf(range.min)} upwards.`)
@@ -96,14 +94,9 @@ export async function searchLimit(
           disturbances,
           ...(hosts && { hosts }),
           servers,
-          ...(record && { results: record.trials }),
+          ...record.options,
           onProgress: (step) =>
             progress.isInteractive && progress.show({ ...step, phase: step.phase.replace(/^round 1 of 1, /, '') }),
-          onUnsaved: (error) => unsaved.push(error),
-          onLeftBehind: (error) => {
-            leftBehind.push(error)
-            progress.note(errorText(error))
-          },
         },
       ).catch(unlessEnded)
       if (result === null || result.partial) break
@@ -128,22 +121,14 @@ export async function searchLimit(
       : { ...sweep, axes: [{ key: range.key, values: [`${range.valueOf(range.min)}..${range.valueOf(max)}`] }] }
   const found = { ...limitResult(values, search, { range, sweep: searched }, first) }
   delete found.machineFindings // those of one try
-  const result = {
+  return record.end({
     ...found,
     tookMs: performance.now() - startMs,
     ...(lost !== null && { notes: [{ kind: 'lost-host', text: lost } as const] }),
     partial: disturbances.hasEnded || lost !== null,
     ...disturbances.fields(),
     ...findingFields(findings, otherShareIn(found.trials)),
-  }
-  gather(unsaved, () => record?.end(result))
-  progress.end()
-  return {
-    result,
-    folder: unsaved.length === 0 ? (record?.folder ?? null) : null,
-    leftBehind,
-    unsaved: unsaved.slice(0, 1),
-  }
+  })
 }
 
 /** A try without its CPU limit would pass for the wrong reason. @param plan at the start of the range @returns an amount of the range */
@@ -201,10 +186,8 @@ function limitResult(
   const base = measured[0]?.results[0]
   if (base === undefined) {
     const what = values[0]?.refusal?.what ?? 'the search was interrupted'
-    throwProblems([
-      { code: 'UsageConflict', where: `--sweep ${range.key}`, what, mend: 'Start the range at a smaller value.' },
-    ])
-    throw new TypeError('a problem was thrown')
+    const mend = 'Start the range at a smaller value.'
+    throw new InvalidInput([{ code: 'UsageConflict', where: `--sweep ${range.key}`, what, mend }])
   }
   const arms = measured.flatMap(
     ({ results }, index) => results[0]?.arms.map((arm) => ({ ...arm, label: armLabel(index) })) ?? [],

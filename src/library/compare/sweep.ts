@@ -27,6 +27,7 @@ import { isSetting } from '../../plan/profiles/assignments.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { trialMethodOf } from '../../harness/trial/trial-method.ts'
 import { thisMachine } from '../../harness/measure/machine/machine-check.ts'
+import type { CompareRequest } from '../../tools/compare/compare-task.ts'
 
 /** Each point has few trials, and `bench` has no flag for their servers. */
 const FOR_A_CURVE = { repeatsPlans: false, sparesServers: false, freshJvm: false, costs: false, hasBudget: true }
@@ -44,8 +45,7 @@ export async function sweep(flags: BenchFlags, caller: Caller, problems: Problem
   const range = flags.threshold === undefined ? null : rangeOf(axes)
   if (range !== null) {
     const placed = await withEngineFor(range, flags, caller)
-    const requestAt = async (value: string) =>
-      (await planTry(placed, `${range.key}=${value}`, caller, problems.splice(0))).request
+    const requestAt = (value: string) => planTry(placed, `${range.key}=${value}`, caller, problems.splice(0))
     const { searchLimit } = await import('./limit-sweep.ts')
     return await searchLimit(
       { range, sweep: sweepPlanOf({ axes, baseline: null, declared: BENCH_FLAGS }, flags), requestAt },
@@ -78,12 +78,7 @@ async function withEngineFor(
 }
 
 /** One try of a search. Only a threshold on the throughput needs a calibration, and a count of errors needs no compiled code. */
-async function planTry(
-  flags: BenchFlags,
-  point: string,
-  caller: Caller,
-  problems: Problem[],
-): Promise<PlannedComparison> {
+async function planTry(flags: BenchFlags, point: string, caller: Caller, problems: Problem[]): Promise<CompareRequest> {
   if (flags.repeat !== undefined)
     problems.push({
       code: 'UsageConflict',
@@ -91,8 +86,8 @@ async function planTry(
       what: 'a search repeats the deciding values itself',
       mend: 'Remove it.',
     })
-  const planned = await planSweep({ ...flags, sweep: [point], repeat: '1' }, caller, problems)
-  const { arms, metrics, thresholds = [] } = planned.request
+  const { request } = await planSweep({ ...flags, sweep: [point], repeat: '1' }, caller, problems)
+  const { arms, metrics, thresholds = [] } = request
   const isAboutErrors = thresholds.every(({ figure }) => figure === 'errors')
   const limited = thresholds.flatMap((each) =>
     each.figure === 'errors' || each.subject === 'expired' ? [] : comparedMetric(metricName(each), '--threshold'),
@@ -108,14 +103,7 @@ async function planTry(
     const own = limited.some(({ unit }) => unit === 'ops/s') ? rated : atLevel(rated, null)
     return { ...arm, plan: isAboutErrors ? withoutSteadyWarmup(own) : own }
   })
-  return {
-    ...planned,
-    request: {
-      ...planned.request,
-      arms: loaded,
-      metrics: [...new Map(shown.map((each) => [each.name, each])).values()],
-    },
-  }
+  return { ...request, arms: loaded, metrics: [...new Map(shown.map((each) => [each.name, each])).values()] }
 }
 
 /** Starts no server. @throws InvalidInput with all errors, those in `problems` included */

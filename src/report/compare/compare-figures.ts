@@ -1,6 +1,6 @@
 /** The words and numbers of a comparison. */
 import { median } from 'simple-statistics'
-import type { ArmComparison, ComparedFigure, CompareResult, FigureUnit } from '../../tools/compare/compare-result.ts'
+import type { ArmComparison, ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import type { ArmDifference, ArmValue } from '../../tools/compare/arm.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { isNarrow, isOutOfReach } from '../../tools/compare/compare-length.ts'
@@ -17,6 +17,7 @@ import {
   TOO_FEW_PAIRS,
 } from '../../base/text/numbers.ts'
 import { metricText, isWithheld } from '../../harness/measure/result/metric.ts'
+import type { MetricUnit } from '../../harness/measure/result/bench-result.ts'
 
 /** A reader notices a larger gap between the change and the two medians. */
 const APART_SHARE = 0.05
@@ -44,7 +45,7 @@ export function shownFigures({ figures }: Pick<ArmComparison, 'figures'>): reado
 }
 
 /** With its unit. */
-export function valueText(value: number | null, unit: FigureUnit): string {
+export function valueText(value: number | null, unit: MetricUnit): string {
   if (value === null) return '-'
   return metricText(value, unit)
 }

@@ -3,17 +3,12 @@ import { median } from 'simple-statistics'
 import { coresText, counted, grouped } from '../../base/text/numbers.ts'
 import { levelOf, openRequestsOf } from '../../plan/workload/full-load.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
-import type {
-  ArmComparison,
-  ComparedArm,
-  ComparedFigure,
-  CompareResult,
-  ShareObstacle,
-} from '../../tools/compare/compare-result.ts'
+import type { ArmComparison, ComparedArm, ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
 import { bottleneckText, marksText } from '../bench/bottleneck-text.ts'
 import { otherShareOf } from '../../harness/measure/machine/machine-finding.ts'
 import { calibratedClaim } from '../../harness/measure/calibration/throughput-claim.ts'
 import { HIGHER_LOAD_CAVEAT } from '../bench/load-words.ts'
+import type { ShareObstacle } from '../../tools/experiment/throughput-basis.ts'
 
 const OWN_HOSTS = 'Fix: --hosts, with a machine for each server.'
 const OBSTACLES: Readonly<Record<ShareObstacle, string>> = {

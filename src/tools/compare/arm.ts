@@ -282,7 +282,7 @@ function otherSettings(baseline: RunPlan, arm: RunPlan, judged: ReadonlySet<stri
 
 /** Parts of the plan that are not settings of a server. */
 function planDifferences(baseline: RunPlan, arm: RunPlan): readonly ArmDifference[] {
-  return PLAN_PARTS.flatMap(({ key, read, effect }) => {
+  return PLAN_PARTS.flatMap(({ key, read, effect = null }) => {
     const left = read(baseline)
     const right = read(arm)
     if (left.value === right.value) return []
@@ -293,7 +293,7 @@ function planDifferences(baseline: RunPlan, arm: RunPlan): readonly ArmDifferenc
 interface PlanPart {
   readonly key: string
   readonly read: (plan: RunPlan) => ArmValue
-  readonly effect: string | null
+  readonly effect?: string
   readonly onApache?: ApacheEffect
 }
 
@@ -301,7 +301,6 @@ const PLAN_PARTS: readonly PlanPart[] = [
   {
     key: 'release',
     read: ({ apache }) => ({ value: apache?.version ?? null, from: apache?.wanted?.where ?? 'installed' }),
-    effect: null,
   },
   {
     key: 'build',
@@ -309,7 +308,6 @@ const PLAN_PARTS: readonly PlanPart[] = [
       value: apache?.isHomeOfArgument === true ? apache.zookeeperHome : null,
       from: apache?.isHomeOfArgument === true ? 'argument' : 'installed',
     }),
-    effect: null,
   },
   {
     key: 'installation',
@@ -320,35 +318,30 @@ const PLAN_PARTS: readonly PlanPart[] = [
           : (apache?.zookeeperHome ?? null),
       from: '--zookeeper-home',
     }),
-    effect: null,
   },
-  { key: 'data', read: ({ dataParent, origins }) => ({ value: dataParent, from: origins.dataParent }), effect: null },
-  { key: 'servers', read: ({ remote }) => ({ value: remote?.connect ?? null, from: 'argument' }), effect: null },
-  { key: 'voters', read: ({ voters, origins }) => ({ value: String(voters), from: origins.voters }), effect: null },
+  { key: 'data', read: ({ dataParent, origins }) => ({ value: dataParent, from: origins.dataParent }) },
+  { key: 'servers', read: ({ remote }) => ({ value: remote?.connect ?? null, from: 'argument' }) },
+  { key: 'voters', read: ({ voters, origins }) => ({ value: String(voters), from: origins.voters }) },
   {
     key: 'observers',
     read: ({ observers, origins }) => ({ value: String(observers), from: origins.observers }),
-    effect: null,
   },
-  { key: 'links', read: ({ links, origins }) => ({ value: linksText(links), from: origins.links }), effect: null },
+  { key: 'links', read: ({ links, origins }) => ({ value: linksText(links), from: origins.links }) },
   {
     key: 'disk',
     read: ({ hardware }) => ({
       value: hardware?.disk ? diskValues(hardware.disk).join(', ') : 'as on this machine',
       from: hardware === undefined ? 'default' : `profile ${hardware.name}`,
     }),
-    effect: null,
   },
   {
     key: 'clients by TLS',
     read: ({ clients, origins }) => ({ value: clients.tls, from: origins['clients.tls'] }),
-    effect: null,
     onApache: SIMILAR,
   },
   {
     key: 'clients prove',
     read: ({ clients, origins }) => ({ value: clients.auth, from: origins['clients.auth'] }),
-    effect: null,
     onApache: { kind: 'unknown' },
   },
   {

@@ -9,7 +9,7 @@ import { lacksCollections } from './collections.ts'
 import { agreeOnSpikes, intervalEffect } from './snapshot-interval.ts'
 import { SPIKE_RATE } from '../../harness/measure/costs/cost-metrics.ts'
 import { comparedMetric, isOfSpeed, isSize, type ComparedMetric } from './compared-metric.ts'
-import type { ArmComparison, ArmVerdict, ComparedFigure, ThroughputBasis, TrialRecord } from './compare-result.ts'
+import type { ArmComparison, ArmVerdict, ComparedFigure, TrialRecord } from './compare-result.ts'
 import { figureBasis } from './figure-basis.ts'
 import { comparedStages } from './compared-stages.ts'
 import { failingOf, sideErrorsText } from './side-errors.ts'
@@ -17,7 +17,8 @@ import type { CalculatedChange } from './calculated-change.ts'
 import { staleSideOf, type StaleSide } from './side-answers.ts'
 import { staleAnswersText } from '../experiment/stale-text.ts'
 import type { ServerReuse } from '../../harness/trial/trial-servers.ts'
-import { saysNothing } from '../experiment/throughput-basis.ts'
+import { saysNothing, type ThroughputBasis } from '../experiment/throughput-basis.ts'
+import { pairedTrials } from './paired-trials.ts'
 
 export interface Compared {
   /** The baseline first. */
@@ -100,11 +101,7 @@ function conditionsOf(
 }
 
 export function isGeneratorFull(trials: readonly TrialRecord[], label: string): boolean {
-  return isUsual(
-    trials.flatMap(({ arm, block, bottleneck }) =>
-      arm === label && block > 0 ? bottleneck?.cause === 'load-generator' : [],
-    ),
-  )
+  return isUsual(pairedTrials(trials, label).map(({ bottleneck }) => bottleneck?.cause === 'load-generator'))
 }
 
 export function judgeArms(

@@ -1,7 +1,6 @@
 /** Collects the trials of a comparison, and makes its result. */
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
-import { leadingCopy, type CopyCheck } from '../../plan/workload/load/copy-check.ts'
-import type { Calibration } from '../../harness/measure/calibration/plateau-search.ts'
+import { leadingCopy } from '../../plan/workload/load/copy-check.ts'
 import { plannedDurability } from '../../harness/measure/result/environment.ts'
 import type { Trial } from '../../harness/trial/trial.ts'
 import type { PairMethod } from '../experiment/pair-method.ts'
@@ -12,9 +11,11 @@ import type { CompareResult, TrialRecord, VoidedPair } from './compare-result.ts
 import type { CompareRequest } from './compare-task.ts'
 import { usualBottleneck } from './figure-basis.ts'
 import { JvmUse } from './jvm-use.ts'
-import { differInSecurity, SecurityCostSamples } from './security-costs.ts'
+import { differInSecurity, securityCostsOf } from './security-costs.ts'
 import { sweepResultOf } from './sweep/sweep-points.ts'
 import { unreachedLimitNotes } from './unreached-limits.ts'
+import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
+import { pairedTrials } from './paired-trials.ts'
 
 interface RunFacts {
   readonly startedAt: string
@@ -33,11 +34,7 @@ export class CompareLog {
   readonly #trials: TrialRecord[] = []
   readonly #voided: VoidedPair[] = []
   readonly #jvmUse = new JvmUse()
-  readonly #costs = new SecurityCostSamples()
-  readonly #copies: (CopyCheck | undefined)[] = []
-  readonly #software = new Map<string, CompareResult['arms'][number]['software']>()
-  readonly #calibrations = new Map<string, Calibration>()
-  #environment: CompareResult['environment'] = null
+  readonly #measured: { readonly arm: string; readonly result: BenchResult; readonly hasCosts: boolean }[] = []
 
   constructor(request: CompareRequest, method: PairMethod) {
     this.#request = request
@@ -59,28 +56,29 @@ export class CompareLog {
     if (trial.kind !== 'measured') return
     const { result } = trial
     const { arm, block } = record
-    this.#environment ??= result.environment
-    this.#software.set(arm, result.boots[0]?.software ?? [])
-    if (result.calibration !== undefined) this.#calibrations.set(arm, result.calibration)
-    if (arm === this.#request.arms[0]?.label) this.#copies.push(result.copy)
     this.#jvmUse.add(arm, result)
-    if (block > 0 && this.#method.hasLatency) this.#costs.add(arm, result)
+    this.#measured.push({ arm, result, hasCosts: block > 0 && this.#method.hasLatency })
   }
 
   addVoid(pair: VoidedPair): void {
     this.#voided.push(pair)
   }
 
+  #resultsOf(label: string, among = this.#measured): readonly BenchResult[] {
+    return among.flatMap(({ arm, result }) => (arm === label ? result : []))
+  }
+
   #comparedArm(arm: Arm): CompareResult['arms'][number] {
-    const own = this.#trials.filter((trial) => trial.arm === arm.label && trial.block > 0)
+    const own = pairedTrials(this.#trials, arm.label)
+    const results = this.#resultsOf(arm.label)
     const bottleneck = usualBottleneck(this.#trials, arm)
-    const calibration = this.#calibrations.get(arm.label)
+    const calibration = results.findLast((result) => result.calibration !== undefined)?.calibration
     return {
       ...arm,
       plan: this.#method.loadedPlan(arm.plan),
       ...(calibration && { calibration }),
       durability: plannedDurability(arm.plan),
-      software: this.#software.get(arm.label) ?? [],
+      software: results.at(-1)?.boots[0]?.software ?? [],
       measured: own.filter(({ kind }) => kind === 'measured').length,
       failed: own.filter(({ kind }) => kind === 'failed').length,
       ...(arm.plan.remote === null && { survivedFailures: survivedFailuresOf(arm.plan) }),
@@ -94,7 +92,9 @@ export class CompareLog {
     const rate = this.#method.rate ?? statedRate(arms)
     const pairs = Math.max(0, ...this.#trials.map(({ block }) => block))
     const comparedArms = arms.map((arm) => this.#comparedArm(arm))
-    const copy = leadingCopy(this.#copies)
+    const copy = leadingCopy(this.#resultsOf(arms[0]?.label ?? '').map((result) => result.copy))
+    const withCosts = this.#measured.filter(({ hasCosts }) => hasCosts)
+    const securityCosts = arms.map(({ label }) => securityCostsOf(label, this.#resultsOf(label, withCosts)))
     const firstLook = length.kind === 'pairs' ? pairs : Math.min(pairs, THRESHOLDS.pairs.verdict)
     return {
       schemaVersion: 1,
@@ -102,7 +102,7 @@ export class CompareLog {
       startedAt: run.startedAt,
       tookMs: run.tookMs,
       seed: arms[0]?.plan.seed ?? 0,
-      environment: this.#environment,
+      environment: this.#measured[0]?.result.environment ?? null,
       design: {
         pairs: run.pairsMax,
         untilConclusive: length.kind === 'conclusive',
@@ -124,7 +124,7 @@ export class CompareLog {
         sweep: sweepResultOf(sweep, this.compared, this.#trials, this.#method.basis.kind === 'cpu-shares'),
       }),
       ...(copy && { copy }),
-      ...(this.differInSecurity ? { securityCosts: arms.map(({ label }) => this.#costs.costsOf(label)) } : {}),
+      ...(this.differInSecurity && { securityCosts }),
       notes: [
         ...(run.lostHost === null
           ? []

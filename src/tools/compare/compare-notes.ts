@@ -61,21 +61,7 @@ export function compareNotes(
     ...driftNotes(arms, metrics, paired),
     ...eventNotes(arms, paired),
     ...missingSnapshotNotes(arms, metrics, paired),
-    ...countNotes(arms, paired, {
-      kind: 'client-limited',
-      // At the fixed rate, the mark of the latency shows it.
-      read: ({ clientLimited, latencyMarks, bottleneck }) =>
-        latencyMarks === undefined || bottleneck?.cause === 'load-generator' ? clientLimited : null,
-      problem: 'The load generator was overloaded',
-      hint: ' The real difference between the configurations may be larger.',
-    }),
-    ...countNotes(arms, paired, {
-      kind: 'unsteady',
-      // In slices, a change of the speed reaches both sides.
-      read: ({ unsteadyBecause, sliceMs }) => (sliceMs === undefined ? unsteadyBecause : null),
-      problem: 'Throughput or latency was unstable',
-      hint: '',
-    }),
+    ...reliabilityNotes(arms, paired),
   ]
 }
 
@@ -254,10 +240,9 @@ function trendOf(points: readonly (readonly number[])[]): number | null {
  * A snapshot or an election in only one configuration may be chance and not an effect of its settings. A longer run would show it in all.
  */
 function eventNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): readonly CompareNote[] {
-  const counts = (read: (trial: TrialRecord) => number): readonly { readonly label: string; readonly in: number }[] =>
-    arms.map(({ label }) => ({ label, in: trials.filter((trial) => trial.arm === label && read(trial) > 0).length }))
-  const note = (what: string, read: (trial: TrialRecord) => number, hint: string): readonly CompareNote[] => {
-    const all = counts(read)
+  const note = (what: string, read: (trial: TrialRecord) => number, hint: string): CompareNote[] => {
+    const withEvent = trials.filter((trial) => read(trial) > 0)
+    const all = arms.map(({ label }) => ({ label, in: withEvent.filter(({ arm }) => arm === label).length }))
     const some = all.filter((each) => each.in > 0)
     const none = all.filter((each) => each.in === 0)
     if (some.length === 0 || none.length === 0) return []
@@ -306,36 +291,25 @@ function missingSnapshotNotes(
   return [{ kind: 'no-snapshots', text }]
 }
 
-function countNotes(
-  arms: readonly Arm[],
-  trials: readonly TrialRecord[],
-  {
-    kind,
-    read,
-    problem,
-    hint,
-  }: {
-    readonly kind: CompareNote['kind']
-    readonly read: (trial: TrialRecord) => string | null
-    readonly problem: string
-    readonly hint: string
-  },
-): readonly CompareNote[] {
-  const counts = arms.map(({ label }) => {
-    const own = trials.filter((trial) => trial.arm === label && trial.kind === 'measured')
-    return { label, of: own.length, marked: own.filter((trial) => read(trial) !== null) }
-  })
-  const marked = counts.filter((each) => each.marked.length > 0)
-  const [first] = marked
-  if (first === undefined) return []
-  const where = marked
-    .map((each) => `${each.marked.length} of ${counted(each.of, 'trial')} of ${armName(arms, each.label)}`)
-    .join(', ')
-  const [example] = first.marked
+function reliabilityNotes(arms: readonly Arm[], trials: readonly TrialRecord[]): CompareNote[] {
+  const note = (kind: CompareNote['kind'], problem: string, read: (trial: TrialRecord) => string | null, hint = '') => {
+    const affected = arms.flatMap(({ label }) => {
+      const own = trials.filter((trial) => trial.arm === label && trial.kind === 'measured')
+      const reasons = own.flatMap((trial) => read(trial) ?? [])
+      const where = `${reasons.length} of ${counted(own.length, 'trial')} of ${armName(arms, label)}`
+      return reasons.slice(0, 1).map((example) => ({ where, example }))
+    })
+    const places = affected.map(({ where }) => where).join(', ')
+    return affected[0] ? [{ kind, text: `${problem} in ${places} (for example, ${affected[0].example}).${hint}` }] : []
+  }
+  // At the fixed rate, the mark of the latency shows it.
+  const overloadOf = ({ clientLimited, latencyMarks, bottleneck }: TrialRecord): string | null =>
+    latencyMarks === undefined || bottleneck?.cause === 'load-generator' ? clientLimited : null
+  // In slices, a change of the speed reaches both sides.
+  const changeOf = ({ unsteadyBecause, sliceMs }: TrialRecord) => (sliceMs === undefined ? unsteadyBecause : null)
+  const mayBeLarger = ' The real difference between the configurations may be larger.'
   return [
-    {
-      kind,
-      text: `${problem} in ${where} (for example, ${example === undefined ? '' : (read(example) ?? '')}).${hint}`,
-    },
+    ...note('client-limited', 'The load generator was overloaded', overloadOf, mayBeLarger),
+    ...note('unsteady', 'Throughput or latency was unstable', changeOf),
   ]
 }

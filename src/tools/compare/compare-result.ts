@@ -22,14 +22,14 @@ import type { SecurityCosts } from './security-costs.ts'
 import type { FailedTrial, Metrics } from '../../harness/trial/trial.ts'
 import type { Calibration } from '../../harness/measure/calibration/plateau-search.ts'
 import type { VoidReason } from '../experiment/pair-method.ts'
-import type { ShareObstacle, ThroughputBasis } from '../experiment/throughput-basis.ts'
+import type { ThroughputBasis } from '../experiment/throughput-basis.ts'
 import type { Stalls } from '../../base/stats/stalled-pairs.ts'
 import type { Disturbance } from '../../base/kernel/disturbance.ts'
 import type { MachineFinding } from '../../harness/measure/machine/machine-finding.ts'
 import type { AnswerCounts } from '../../plan/workload/load/answer-counts.ts'
 import type { StaleSide } from './side-answers.ts'
 
-export type { ShareObstacle, ThroughputBasis, VoidReason }
+export type { VoidReason }
 
 export interface CompareResult {
   readonly schemaVersion: 1
@@ -161,12 +161,10 @@ export interface ComparedStages {
   readonly changed: readonly Stage[]
 }
 
-export type FigureUnit = MetricUnit
-
 export interface ComparedFigure {
   /** `all.opsPerSecond`, `set.p99`, `failover.withoutWritesMs`. */
   readonly metric: string
-  readonly unit: FigureUnit
+  readonly unit: MetricUnit
   readonly isHigherBetter: boolean
   /** Present for a default metric that gets further pairs only if a few would decide it. */
   readonly isSecondary?: true

@@ -10,12 +10,12 @@ import {
 import { SPLIT_MEDIANS, usualMetricNames } from '../../plan/profiles/comparison-defaults.ts'
 import type { PlannedLoad, Workload } from '../../plan/model/plan.ts'
 import { SPIKE_COSTS } from '../../harness/measure/costs/cost-metrics.ts'
-import type { FigureUnit } from './compare-result.ts'
+import type { MetricUnit } from '../../harness/measure/result/bench-result.ts'
 
 /** A metric that configurations are compared by. */
 export interface ComparedMetric {
   readonly name: string
-  readonly unit: FigureUnit
+  readonly unit: MetricUnit
   readonly isHigherBetter: boolean
   /** It is judged like the others, but gets further pairs only if a few would decide it. */
   readonly isSecondary?: true

@@ -6,6 +6,7 @@ import { possibleCosts } from '../../harness/measure/costs/planned-costs.ts'
 import type { TrialRecord } from './compare-result.ts'
 import { atRate, type PlannedTrial } from '../experiment/pair-method.ts'
 import { withoutRequestCount } from '../../plan/workload/request-count.ts'
+import type { CompareRequest } from './compare-task.ts'
 
 /** For the figures per day, if the comparison has no rate. The table names it. */
 const ASSUMED_RATE = 1_000
@@ -15,10 +16,7 @@ const LENGTH_SHARE = 0.2
 /** @param rate the common one, per second @returns null if no cost is wanted */
 export function costTrialOf(
   given: RunPlan,
-  {
-    hasCostTrials = false,
-    settingMetrics = [],
-  }: { readonly hasCostTrials?: boolean; readonly settingMetrics?: readonly string[] },
+  { hasCostTrials = false, settingMetrics = [] }: Pick<CompareRequest, 'hasCostTrials' | 'settingMetrics'>,
   rate: number | null,
   trials: readonly TrialRecord[],
 ): PlannedTrial | null {

@@ -1,10 +1,11 @@
 /** How a figure was measured, from the trials of its two configurations. */
 import type { Bottleneck, LatencyMark } from '../../harness/measure/result/bench-result.ts'
 import type { Arm } from './arm.ts'
-import type { ComparedFigure, ThroughputBasis, TrialRecord } from './compare-result.ts'
+import type { ComparedFigure, TrialRecord } from './compare-result.ts'
 import { comparedMetric, type ComparedMetric } from './compared-metric.ts'
-import { divideDifferently } from '../experiment/throughput-basis.ts'
+import { divideDifferently, type ThroughputBasis } from '../experiment/throughput-basis.ts'
 import { markOf } from '../experiment/trial-signs.ts'
+import { pairedTrials } from './paired-trials.ts'
 
 export function figureBasis(
   metric: ComparedMetric,
@@ -13,7 +14,7 @@ export function figureBasis(
   basis: ThroughputBasis,
 ): Pick<ComparedFigure, 'basis' | 'mark'> {
   const usual = <T>(read: (trial: TrialRecord) => T | null): T | undefined =>
-    sides.flatMap((arm) => inHalfOf(pairedTrials(trials, arm, metric), read) ?? [])[0]
+    sides.flatMap((arm) => inHalfOf(pairedTrials(trials, arm.label), metric, read) ?? [])[0]
   if (metric.unit !== 'ops/s') {
     const mark = usual(({ latencyMarks }) => markOf(metric, latencyMarks))
     return mark === undefined ? {} : { mark }
@@ -32,15 +33,9 @@ export function usualBottleneck(trials: readonly TrialRecord[], { label }: Arm):
   return all.findLast((one) => 2 * all.filter(({ cause }) => cause === one.cause).length >= all.length)
 }
 
-function pairedTrials(
-  trials: readonly TrialRecord[],
-  { label }: Pick<Arm, 'label'>,
-  { name }: ComparedMetric,
-): readonly TrialRecord[] {
-  return trials.filter(({ arm, block, metrics }) => arm === label && block > 0 && name in metrics)
-}
-
-function inHalfOf<T>(trials: readonly TrialRecord[], read: (trial: TrialRecord) => T | null): T | undefined {
+/** Only the trials that have the metric count. */
+function inHalfOf<T>(all: readonly TrialRecord[], { name }: ComparedMetric, read: (trial: TrialRecord) => T | null) {
+  const trials = all.filter(({ metrics }) => name in metrics)
   const found = trials.map(read).filter((value) => value !== null)
   return 2 * found.length >= trials.length ? found[0] : undefined
 }
@@ -48,5 +43,5 @@ function inHalfOf<T>(trials: readonly TrialRecord[], read: (trial: TrialRecord) 
 /** The mark that a latency of one configuration has in at least half of its trials. */
 export function usualMark(trials: readonly TrialRecord[], label: string, name: string): LatencyMark | undefined {
   const metric = comparedMetric(name, name)
-  return inHalfOf(pairedTrials(trials, { label }, metric), ({ latencyMarks }) => markOf(metric, latencyMarks))
+  return inHalfOf(pairedTrials(trials, label), metric, ({ latencyMarks }) => markOf(metric, latencyMarks))
 }

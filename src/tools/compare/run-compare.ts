@@ -5,10 +5,9 @@ import { withoutSteadyWarmup } from '../../plan/workload/steady-warmup.ts'
 import { clientCostsOf } from '../../harness/measure/costs/cost-metrics.ts'
 import { thisMachine, type Machine } from '../../harness/measure/machine/machine-check.ts'
 import { costsAmong, costsOf, type CostName } from '../../harness/measure/result/metric.ts'
-import type { RunHosts } from '../../harness/measure/run/run-hosts.ts'
 import { judge } from '../../harness/measure/result/threshold.ts'
 import type { Block, Experiment, Look, TrialResult } from '../experiment/experiment.ts'
-import type { PlannedTrial } from '../experiment/pair-method.ts'
+import type { PlannedTrial, VoidReason } from '../experiment/pair-method.ts'
 import { runExperiment, type TrialPlace } from '../experiment/run-experiment.ts'
 import { signsOf } from '../experiment/trial-signs.ts'
 import type { Arm } from './arm.ts'
@@ -16,7 +15,7 @@ import { armName } from './arm-name.ts'
 import { pairsLimit } from './compare-length.ts'
 import { CompareLog } from './compare-log.ts'
 import { hardwareNotes } from './compare-notes.ts'
-import type { ArmCosts, CompareResult, TrialRecord, VoidReason } from './compare-result.ts'
+import type { ArmCosts, CompareResult, TrialRecord } from './compare-result.ts'
 import { experimentOf, livingArms, nextLook } from './compare-rule.ts'
 import { checkRequest, type CompareRequest } from './compare-task.ts'
 import { isSize } from './compared-metric.ts'
@@ -33,21 +32,15 @@ import { Disturbed } from '../../base/kernel/disturbance.ts'
 import { DisturbanceLog } from '../../harness/measure/machine/disturbance-log.ts'
 import { findingFields, type MachineFinding } from '../../harness/measure/machine/machine-finding.ts'
 import { openTrialServers, type TrialServers } from '../../harness/trial/trial-servers.ts'
+import type { BenchProgress } from '../../harness/measure/result/bench-progress.ts'
 
 export { checkRequest, type CompareRequest }
 
-interface CompareProgress {
-  /** `pair 3 of 10, new.cfg: full load` */
-  readonly phase: string
-  readonly totalMs: number | null
-  readonly opsPerSecond: number | null
-}
-
-interface CompareOptions {
-  readonly readFacts?: TrialOptions['readFacts']
+interface CompareOptions extends Pick<TrialOptions, 'readFacts' | 'results' | 'onUnsaved' | 'onLeftBehind' | 'hosts'> {
   /** When aborted, the current trial ends, and the result is based on the pairs measured until then. */
   readonly signal?: AbortSignal
-  readonly onProgress?: (progress: CompareProgress) => void
+  /** A phase is named `pair 3 of 10, new.cfg: full load`. */
+  readonly onProgress?: (progress: Pick<BenchProgress, 'phase' | 'totalMs' | 'opsPerSecond'>) => void
   /** Default: a log of its own. */
   readonly disturbances?: DisturbanceLog
   /** Those of the check before the comparison, for the result. */
@@ -66,15 +59,8 @@ interface CompareOptions {
   readonly onTrialEnd?: (trial: TrialRecord) => void
   /** Called after each block with the trials so far. There is no verdict yet. */
   readonly onBlock?: (block: number, trials: readonly TrialRecord[]) => void
-  readonly onLeftBehind?: (error: ZktuneError) => void
   /** Called with a sentence when trials get new JVMs instead of warm ones. */
   readonly onNewJvms?: (text: string) => void
-  /** The machines of plans with hosts. */
-  readonly hosts?: RunHosts
-  /** Called when the run of a trial cannot be saved. The comparison then continues. Absent: it fails. */
-  readonly onUnsaved?: (error: ZktuneError) => void
-  /** Folder for the saved runs of all trials; absent: nothing is saved. */
-  readonly results?: string
 }
 
 interface Outcome extends TrialResult {
@@ -295,15 +281,15 @@ class Comparison {
 
   /** @param step for the progress */
   #trialOptions(step: string, arm: Arm): TrialOptions {
-    const { results, signal, onLeftBehind, onUnsaved, onProgress, hosts } = this.#options
+    const { readFacts, results, signal, onLeftBehind, onUnsaved, onProgress, hosts } = this.#options
     const where = `${step}, ${armName(this.#request.arms, arm.label)}`
     return {
-      readFacts: this.#options.readFacts,
-      ...(results === undefined ? {} : { results }),
-      ...(onUnsaved === undefined ? {} : { onUnsaved }),
-      ...(hosts === undefined ? {} : { hosts }),
-      ...(signal === undefined ? {} : { signal }),
-      ...(onLeftBehind === undefined ? {} : { onLeftBehind }),
+      readFacts,
+      results,
+      onUnsaved,
+      hosts,
+      signal,
+      onLeftBehind,
       onProgress: ({ phase, totalMs, opsPerSecond }) =>
         onProgress?.({ phase: `${where}: ${phase}`, totalMs, opsPerSecond }),
     }

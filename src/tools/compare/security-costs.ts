@@ -28,27 +28,19 @@ function protectionOf({ clients, settings }: RunPlan): string {
   return JSON.stringify([clients.tls, clients.auth, ...between])
 }
 
-/** Collects the costs of each configuration. */
-export class SecurityCostSamples {
-  readonly #results = new Map<string, BenchResult[]>()
-
-  add(arm: string, result: BenchResult): void {
-    this.#results.set(arm, [...(this.#results.get(arm) ?? []), result])
-  }
-
-  costsOf(arm: string): SecurityCosts {
-    const boots = (this.#results.get(arm) ?? []).flatMap((result) => result.boots)
-    const medianOf = (values: readonly number[]): number | null => (values.length === 0 ? null : median(values))
-    return {
-      arm,
-      opensPerSecond: medianOf(boots.flatMap(({ connections }) => connections?.opensPerSecond ?? [])),
-      returnMs: medianOf(boots.flatMap(({ connections }) => connections?.returnMs ?? [])),
-      cpuUsPerOperation: medianOf(
-        boots.flatMap(({ servers }) => {
-          const each = servers.flatMap(({ cpuUsPerOperation }) => cpuUsPerOperation ?? [])
-          return each.length < servers.length ? [] : each.reduce((sum, cpuUs) => sum + cpuUs, 0)
-        }),
-      ),
-    }
+/** @param results of the pairs of one configuration */
+export function securityCostsOf(arm: string, results: readonly BenchResult[]): SecurityCosts {
+  const boots = results.flatMap((result) => result.boots)
+  const medianOf = (values: number[]): number | null => (values.length === 0 ? null : median(values))
+  return {
+    arm,
+    opensPerSecond: medianOf(boots.flatMap(({ connections }) => connections?.opensPerSecond ?? [])),
+    returnMs: medianOf(boots.flatMap(({ connections }) => connections?.returnMs ?? [])),
+    cpuUsPerOperation: medianOf(
+      boots.flatMap(({ servers }) => {
+        const each = servers.flatMap(({ cpuUsPerOperation }) => cpuUsPerOperation ?? [])
+        return each.length < servers.length ? [] : each.reduce((sum, cpuUs) => sum + cpuUs, 0)
+      }),
+    ),
   }
 }

@@ -1,5 +1,6 @@
 /** Only a few ensembles can take turns, because the others wait frozen. So a large sweep has groups of points that share their slices. */
 import type { SweepPlan } from './sweep-result.ts'
+import { groupsOf } from '../../../base/kernel/groups.ts'
 
 /** With more, the pauses would outlast a quarter of a session timeout. */
 const GROUP_MAX = 5
@@ -23,7 +24,7 @@ export function pointGroups<Side>(
 ): readonly (readonly Side[])[] {
   const size = groupSizeOf(sweep, all.length)
   const groupOf = (side: Side): number => Math.floor((isByColumn(sweep) ? all : shuffled).indexOf(side) / size)
-  return [...new Set(shuffled.map(groupOf))].map((group) => shuffled.filter((side) => groupOf(side) === group))
+  return groupsOf(shuffled, groupOf)
 }
 
 /** The points that calibrate the shares of CPU: for a grid, its corners. */

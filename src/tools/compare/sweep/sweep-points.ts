@@ -9,6 +9,8 @@ import { compareLabels } from '../arm-name.ts'
 import type { TrialRecord } from '../compare-result.ts'
 import type { CompareRequest } from '../compare-task.ts'
 import type { PointFigure, SweepPlan, SweepResult } from './sweep-result.ts'
+import { pairedTrials } from '../paired-trials.ts'
+import { groupsOf } from '../../../base/kernel/groups.ts'
 
 /** @param isThrottled the throughputs are only ratios */
 export function sweepResultOf(
@@ -87,17 +89,14 @@ function figureWithZero(metric: string, trials: readonly TrialRecord[], label: s
 
 /** The median of the trials of one point, for those that share no rounds with others. Empty without a value. */
 export function plainFigure(metric: string, trials: readonly TrialRecord[], label: string): readonly PointFigure[] {
-  const values = trials.flatMap(({ arm, block, metrics }) =>
-    arm === label && block > 0 ? (metrics[metric] ?? []) : [],
-  )
+  const values = pairedTrials(trials, label).flatMap(({ metrics }) => metrics[metric] ?? [])
   return values.length === 0 ? [] : [{ metric, value: median(values), low: null, high: null, rounds: values.length }]
 }
 
 /** For each threshold, the verdict of one trial of a point: a failed one, if at least half of the trials have failed it. */
 export function pointVerdicts(trials: readonly TrialRecord[], label: string): readonly Verdict[] {
-  const all = trials.flatMap(({ arm, block, thresholds = [] }) => (arm === label && block > 0 ? thresholds : []))
-  return [...new Set(all.map(({ threshold }) => threshold.text))].flatMap((text) => {
-    const own = all.filter(({ threshold }) => threshold.text === text)
+  const all = pairedTrials(trials, label).flatMap(({ thresholds = [] }) => thresholds)
+  return groupsOf(all, ({ threshold }) => threshold.text).flatMap((own) => {
     const isKept = 2 * own.filter((verdict) => verdict.isKept).length > own.length
     return own.find((verdict) => verdict.isKept === isKept) ?? []
   })
