@@ -50,5 +50,5 @@ export const zktune: Tuner = (trials, prng) => {
     const { point, fraction } = next
     history.push({ point, fraction, value: trials.trial(point, fraction), isAllowed: true })
   }
-  return history[search.recommend(history)?.index ?? 0]?.point ?? surface.start
+  return search.recommend(history)?.point ?? surface.start
 }

@@ -6,7 +6,7 @@ import { markdownText } from '../../../src/report/document/markdown.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
 import { fileSpeedText } from '../../../src/report/recommend/screen/file-speed.ts'
 import { priceChart, pricedChoices } from '../../../src/report/recommend/screen/priced-choices.ts'
-import type { CompareResult, ThroughputBasis } from '../../../src/tools/compare/compare-result.ts'
+import type { CompareResult } from '../../../src/tools/compare/compare-result.ts'
 import type { CompareRequest } from '../../../src/tools/compare/run-compare.ts'
 import { predictionOf } from '../../../src/tools/recommend/decision/outlook/prediction.ts'
 import { priceChoices } from '../../../src/tools/recommend/run/choice-prices.ts'
@@ -20,6 +20,7 @@ import {
 import { screenText, shortScreenText } from './recommended.ts'
 import { readPlan } from '../../../src/library/plan/planner.ts'
 import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
+import type { ThroughputBasis } from '../../../src/tools/experiment/throughput-basis.ts'
 
 const EXAMPLE = recommendationWith({ kind: 'already-fine', gain: null })
 const TLS = ['tls-client', 'mtls-everything']

@@ -30,7 +30,6 @@ export interface ContainerInput {
   readonly jvmOptions: readonly string[]
   /** Sentences about options that the user must add. */
   readonly jvmNotes: readonly string[]
-  /** Cores that the measured servers could use. */
   /** The cores of each server; null: unknown. */
   readonly cores: number | null
   /** True if profiles, and no file of the user, have chosen the security. */

@@ -24,6 +24,7 @@ import { BY_DEFAULT } from '../../../plan/model/origin.ts'
 import { plannedSetting } from '../../../plan/model/planned-setting.ts'
 import { neededMemoryMiB } from '../../../advice/sizing/limits.ts'
 import { NEW_SETTINGS } from '../../../advice/sizing/provision-of.ts'
+import { WORDS_KEY } from '../../../config/deployment/four-letter-words.ts'
 
 export interface NewEnsemble extends Omit<ServerPlan, 'settings'> {
   readonly zookeeperVersion: string
@@ -39,7 +40,6 @@ export interface NewEnsemble extends Omit<ServerPlan, 'settings'> {
   readonly jvmComments: readonly string[]
 }
 
-const WORDS_KEY = '4lw.commands.whitelist'
 /** For health checks, `inspect` and its `--can-stop`. Not `cons`, which shows the sessions of clients to anyone. */
 const WORDS = 'srvr,ruok,mntr,conf,envi,wchs'
 

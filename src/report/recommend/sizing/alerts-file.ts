@@ -1,7 +1,6 @@
 /** Alerting rules for Prometheus, with the limits of one ensemble. The metrics are those of Apache's PrometheusMetricsProvider. */
-import { Secret } from '../../../base/kernel/secret.ts'
 import { GIB, MIB } from '../../../base/kernel/units.ts'
-import type { ConfigurationFile } from '../files/configuration-file.ts'
+import { type ConfigurationFile, openFile } from '../files/configuration-file.ts'
 import { kubernetesYaml } from '../../../base/text/kubernetes-yaml.ts'
 import { counted, sizeText } from '../../../base/text/numbers.ts'
 import { heapPerUnit, treeIn } from '../../../advice/sizing/demand.ts'
@@ -172,6 +171,5 @@ function connectionAlerts({ recommended }: Sizing): readonly Alert[] {
 }
 
 export function alertsOutput(answer: Sizing): ConfigurationFile {
-  const content = new Secret(Buffer.from(alertsFile(answer)).toString('latin1'))
-  return { name: ALERTS_FILE, about: 'rules for Prometheus with the limits of this ensemble', content, sources: null }
+  return openFile(ALERTS_FILE, 'rules for Prometheus with the limits of this ensemble', alertsFile(answer))
 }

@@ -19,6 +19,7 @@ import {
 import { marked, type Text } from '../../document/text.ts'
 import { aclNotes } from '../../../advice/judgement/sizes/size-notes.ts'
 import { PURGE_KEY } from '../../../advice/sizing/provision.ts'
+import { groupedBy } from '../../../base/kernel/groups.ts'
 
 const MARGIN = 'A calculated size has a margin for growth, so a smaller one can be enough. '
 const VERDICTS = {
@@ -108,13 +109,10 @@ function keptText({ sizes, recommended: { values } }: Sizing): string {
 
 /** Sizes with the same periods share a sentence. */
 function periodText(sizes: readonly CalculatedSize[]): string {
-  const names = new Map<string, string[]>()
-  for (const { key, restsOn } of sizes.filter((size) => size.restsOn.length > 0)) {
-    const periods = restsOn.join(' and ')
-    names.set(periods, [...(names.get(periods) ?? []), sizeName(key)])
-  }
-  return [...names]
-    .map(([periods, own]) => `These sizes are based on ${periods} from your servers: ${own.join(', ')}.`)
+  const based = sizes.filter(({ restsOn }) => restsOn.length > 0)
+  const namesOf = (own: readonly CalculatedSize[]): string => own.map(({ key }) => sizeName(key)).join(', ')
+  return [...groupedBy(based, ({ restsOn }) => restsOn.join(' and '))]
+    .map(([periods, own]) => `These sizes are based on ${periods} from your servers: ${namesOf(own)}.`)
     .join(' ')
 }
 

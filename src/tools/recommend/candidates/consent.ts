@@ -38,10 +38,9 @@ export function consentFor(concerns: readonly Concern[]): Consent {
 export const UNSPLIT_BUNDLE: HiddenCost = {
   cost: 'these lines were measured only together, so some of them may have no effect',
   question: 'Do you want all of them?',
-  losses: [],
 }
 
-export interface HiddenCost extends Pick<Candidate, 'question' | 'losses'> {
+export interface HiddenCost extends Pick<Candidate, 'question'> {
   /** A clause. */
   readonly cost: string
 }
@@ -49,16 +48,15 @@ export interface HiddenCost extends Pick<Candidate, 'question' | 'losses'> {
 /** @returns null if the trials can show all that the edit is known to cost */
 export function hiddenCostOf({ key, from, to }: ValueChange): HiddenCost | null {
   const costs = costsOfChange(key, from, to).map(({ text }) => clauseOf(text))
-  if (costs.length > 0) return { cost: costs.join('; '), question: 'Do you accept that cost?', losses: [] }
+  if (costs.length > 0) return { cost: costs.join('; '), question: 'Do you accept that cost?' }
   const fallback = findKnob(key)?.default
   if (!mustBeOffer(key, Number(from ?? fallback), Number(to ?? fallback))) return null
   return key === 'size'
     ? {
         cost: 'fewer servers may fail',
         question: `Are ${to} voters instead of ${from} enough, also for a failure during maintenance?`,
-        losses: [],
       }
-    : { cost: `${key} has less headroom`, question: `Is ${key}=${to ?? fallback} enough for production?`, losses: [] }
+    : { cost: `${key} has less headroom`, question: `Is ${key}=${to ?? fallback} enough for production?` }
 }
 
 /** Adds the hidden costs of its edits, unless the candidate names its own. */
@@ -70,7 +68,6 @@ export function withCostsOfEdits(candidate: Candidate): Candidate {
 const OTHER_ENGINE: HiddenCost = {
   cost: 'only the built-in engine has shown the gain, and Apache ZooKeeper can act differently',
   question: 'Do your servers run the built-in engine?',
-  losses: [],
 }
 
 /** The user's file is meant for Apache ZooKeeper, so a gain of the built-in engine counts only for settings that are known to act alike. */
@@ -93,7 +90,6 @@ export function withHiddenCost({ answer, ...candidate }: Candidate, hidden: Hidd
     cost: hidden.cost.includes(candidate.cost ?? '') ? hidden.cost : `${candidate.cost}; ${hidden.cost}`,
     hasHiddenCost: true,
     question: [...questions].join(' '),
-    losses: [...candidate.losses, ...hidden.losses],
   }
 }
 

@@ -8,7 +8,7 @@ import { waitingClients } from '../../../config/production/latency/waiting-clien
 import { LARGE_SNAPSHOT_BYTES } from '../../../advice/sizing/snapshot-model.ts'
 import type { BottleneckCause } from '../../../harness/measure/result/bench-result.ts'
 import { returnName } from './candidate.ts'
-import type { FactsUse, KnownChange } from './known-change.ts'
+import type { FactsUse, KnownChange, CauseUse } from './known-change.ts'
 import {
   fewerSnapshots,
   fittingFlushDelay,
@@ -28,8 +28,8 @@ import {
   reviewWorkers,
   reviewZgc,
   shorterSyncLimit,
-  withLibrary,
   withoutWorkers,
+  reviewOpenssl,
 } from './reviews.ts'
 import type { RecordedKey } from '../../../config/catalogue/failure-records.ts'
 import { FEWER_SNAPSHOTS } from '../../../advice/judgement/sizes/cures.ts'
@@ -247,11 +247,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     action: 'You set the log level to INFO.',
     why: 'DEBUG and TRACE log each request.',
     cost: 'the log has fewer details',
-    forCause: {
-      stages: STAGES,
-      trial: 'none',
-      fitFor: ({ kind }) => (kind === 'debug-log' ? { step: CAUSE_FIXES[kind] } : null),
-    },
+    forCause: fixByHand('debug-log'),
   },
   {
     name: 'even-connections',
@@ -276,22 +272,14 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     action: 'Your clients send fewer requests at once.',
     why: 'The requests of a burst wait for each other.',
     cost: 'each burst takes longer',
-    forCause: {
-      stages: STAGES,
-      trial: 'none',
-      fitFor: ({ kind }) => (kind === 'bursts' ? { step: CAUSE_FIXES[kind] } : null),
-    },
+    forCause: fixByHand('bursts'),
   },
   {
     name: 'cheaper-reads',
     action: 'Your clients read smaller values and shorter lists.',
     why: 'Large values and long lists of children keep a server busy.',
     cost: 'you must change the application',
-    forCause: {
-      stages: ['apply'],
-      trial: 'none',
-      fitFor: ({ kind }) => (kind === 'costly-reads' ? { step: CAUSE_FIXES[kind] } : null),
-    },
+    forCause: fixByHand('costly-reads', ['apply']),
   },
   {
     name: 'joined-writes',
@@ -319,12 +307,7 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
       'Do your servers have netty-tcnative for their platform in lib/, and a temporary folder that is not mounted noexec?',
     forFacts: {
       valuesFor: ({ hasTlsClients }) => (hasTlsClients ? { 'ssl.sslProvider': 'OPENSSL' } : null),
-      review: ({ production }) =>
-        withLibrary(
-          production,
-          'tcnative',
-          'Are the servers allowed to load a library from their temporary folder (no noexec)?',
-        ),
+      review: reviewOpenssl,
     },
   },
   {
@@ -464,6 +447,10 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     forFacts: higherLimit('disk-syncs', 'preAllocSize', 131_072),
   },
 ]
+
+function fixByHand(cause: keyof typeof CAUSE_FIXES, stages: readonly Stage[] = STAGES): CauseUse {
+  return { stages, trial: 'none', fitFor: ({ kind }) => (kind === cause ? { step: CAUSE_FIXES[cause] } : null) }
+}
 
 function collectorInPlaceOf(others: readonly string[], collector: string): FactsUse {
   return {

@@ -7,7 +7,7 @@ import { gapsOf } from '../../../plan/gaps/plan-gaps.ts'
 import { settingOrigin } from '../../../plan/model/origin.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { withoutDefaultLines } from '../facts/default-values.ts'
-import { type RecommendFacts } from '../facts/recommend-facts.ts'
+import type { RecommendFacts } from '../facts/recommend-facts.ts'
 import { messageSentence } from '../../../advice/judgement/problem.ts'
 import { retiredLineOf } from '../facts/retired-lines.ts'
 import { ownValueOf, type SettingValues } from '../facts/settings.ts'
@@ -28,7 +28,6 @@ interface OwnSources {
 const OTHER_CORES: HiddenCost = {
   cost: 'your value can be faster on other cores',
   question: 'Does the gain hold with the cores of your servers?',
-  losses: [],
 }
 
 /** The findings of lint come first, then delays, and then the values that are farthest below their default. */
@@ -101,7 +100,6 @@ function removal(settings: SettingValues, { plan, facts }: OwnSources): Candidat
   return withHiddenCost(candidate, {
     cost: `the servers lose a part of the ${setting.origin}`,
     question: 'Can you do without it?',
-    losses: [],
   })
 }
 

@@ -3,9 +3,9 @@ import { durationText } from '../../../base/kernel/duration-text.ts'
 import { latencyText, seconds } from '../../../base/text/numbers.ts'
 import { limitsLogSize } from '../../../config/catalogue/known-since.ts'
 import { releaseOfVersion } from '../../../config/catalogue/release.ts'
-import { hasLibrary, type Library } from '../../../config/production/libraries.ts'
+import { hasLibrary } from '../../../config/production/libraries.ts'
 import { observedPeriod } from '../../../config/production/observed-peak.ts'
-import { UNKNOWN_PRODUCTION, type Facts } from '../../../config/production/production.ts'
+import { UNKNOWN_PRODUCTION } from '../../../config/production/production.ts'
 import { cpuLimitText } from '../../../plan/steps/cpu-limit.ts'
 import { VOLUME_KEY } from '../../../advice/sizing/provision.ts'
 import { snapCountFor } from '../../../advice/sizing/snap-count.ts'
@@ -133,11 +133,13 @@ export function reviewSyncLimit(facts: EnsembleFacts): Review {
   return { ...review, answer: `The longest pause or sync in ${period} took ${durationText(longestStallMs, 2)}.` }
 }
 
-/** @param question remains if the class path has the library */
-export function withLibrary(production: Facts, library: Library, question: string): Review {
-  const isThere = hasLibrary(production, library)
+/** One question remains if the class path has the library. */
+export function reviewOpenssl({ production }: EnsembleFacts): Review {
+  const isThere = hasLibrary(production, 'tcnative')
   if (isThere === null) return {}
-  return isThere ? { question } : { dismissal: `The class path of your servers has no ${library}.` }
+  return isThere
+    ? { question: 'Are the servers allowed to load a library from their temporary folder (no noexec)?' }
+    : { dismissal: 'The class path of your servers has no tcnative.' }
 }
 
 export function reviewZgc({ java, measuresCycle, hasRate, cycle, production }: EnsembleFacts): Review {

@@ -24,15 +24,9 @@ export function productionRate(plan: RunPlan): number | null {
   return (plan.production && requestsPerSecond(plan.production)) ?? recordedRate(plan)
 }
 
-/** Whether the trials of a plan have this load already. HTTP clients always have one request each, and no rate. */
-export function hasLoad(plan: LoadedPlan, load: CheckedLoad): boolean {
-  const { load: own, workload } = plan
-  const isFull = own.kind !== 'open' && own.kind !== 'replay'
-  if (load === 'full' || workload.shape.via !== 'sessions') return isFull
-  if (own.kind === 'replay') return own.speed === 1
-  const rate = recordedRate(plan)
-  if (rate === null) return isFull && workload.inFlight === 1
-  return own.kind === 'open' && own.ratePerSecond === Number(rate.toPrecision(3))
+/** Whether the trials of a plan have the full load already. */
+export function hasFullLoad({ load }: RunPlan): boolean {
+  return load.kind !== 'open' && load.kind !== 'replay'
 }
 
 export function planAtLoad(plan: RunPlan, load: CheckedLoad, rate = recordedRate(plan)): RunPlan {

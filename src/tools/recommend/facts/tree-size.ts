@@ -1,5 +1,6 @@
 /** Size of the tree in production, from `--tree`. It determines the duration of syncs and the heap size. */
 import type { Workload } from '../../../plan/model/plan.ts'
+import { meanBytes } from '../../../plan/workload/value-sizes.ts'
 
 export interface TreeSize {
   readonly znodes: number
@@ -9,11 +10,7 @@ export interface TreeSize {
 
 /** The tree of the trials, used without `--tree`. */
 export function treeOf({ keyCount, shape }: Pick<Workload, 'keyCount' | 'shape'>): TreeSize {
-  const weights = shape.valueSizes.reduce((sum, { weight }) => sum + weight, 0)
-  const bytes = shape.valueSizes.reduce((sum, { weight, minBytes, maxBytes }) => {
-    return sum + ((weight / weights) * (minBytes + maxBytes)) / 2
-  }, 0)
-  return { znodes: Math.max(1, keyCount), valueBytes: Math.round(bytes) }
+  return { znodes: Math.max(1, keyCount), valueBytes: Math.round(meanBytes(shape.valueSizes)) }
 }
 
 export function treeText({ znodes, valueBytes }: TreeSize): string {

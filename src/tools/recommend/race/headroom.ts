@@ -2,7 +2,7 @@
 
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { isUsual } from '../../experiment/pair-conditions.ts'
-import { hasLoad, productionRate, recordedRate } from '../facts/checked-load.ts'
+import { productionRate, recordedRate, hasFullLoad } from '../facts/checked-load.ts'
 import type { Objective } from '../facts/objective.ts'
 import { todaysTrials } from '../trials/survey.ts'
 import { meanOf, type LoggedTrial } from '../trials/trial-log.ts'
@@ -29,13 +29,6 @@ export interface ProductionRate {
 interface Tuned {
   readonly plan: RunPlan
   readonly race: RaceResult
-}
-
-/** The trials with the changes that are made, at the load of the objective: those that have confirmed a gain, if there are any. */
-function recommendedTrials({ race }: Pick<Tuned, 'race'>): readonly LoggedTrial[] {
-  const own = trialsWith(madeSettings(race), 'objective', race)
-  const confirming = own.filter(({ purpose }) => purpose === 'validation')
-  return confirming.length > 0 ? confirming : own
 }
 
 /** @returns null when no trial has measured the capacity */
@@ -72,8 +65,11 @@ export function isGeneratorFull(tuned: Tuned): boolean {
   )
 }
 
+/** The trials with the changes that are made: those that have confirmed a gain, if there are any. */
 function trialsAtFullLoad({ plan, race }: Tuned): readonly LoggedTrial[] {
-  const own = hasLoad(plan, 'full') ? recommendedTrials({ race }) : trialsWith(madeSettings(race), 'full', race)
+  const own = trialsWith(madeSettings(race), hasFullLoad(plan) ? 'objective' : 'full', race)
+  const confirming = own.filter(({ purpose }) => purpose === 'validation')
+  if (hasFullLoad(plan) && confirming.length > 0) return confirming
   const today = todaysTrials(race.trials, 'full')
   // The first trial warms up the JVMs.
   return own.length > 0 ? own : today.slice(today.length > 1 ? 1 : 0)

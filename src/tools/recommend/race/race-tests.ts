@@ -69,18 +69,14 @@ export class RaceTests {
   /** The rate of the light load; null: the workload has no rate. */
   readonly ratePerSecond: number | null
   readonly #conditions: TestConditions
-  readonly #ofSpeed: readonly RaceTest[]
+  readonly ofSpeed: readonly RaceTest[]
 
   constructor(conditions: TestConditions) {
     const { plan, opsPerSecond } = conditions
     this.#conditions = conditions
     this.ratePerSecond =
       plan?.workload.shape.via === 'sessions' ? (recordedRate(plan) ?? ordinaryRate(opsPerSecond)) : null
-    this.#ofSpeed = speedTests(conditions, this.ratePerSecond)
-  }
-
-  get ofSpeed(): readonly RaceTest[] {
-    return this.#ofSpeed
+    this.ofSpeed = speedTests(conditions, this.ratePerSecond)
   }
 
   /** The figures whose first pairs can confirm a gain, because no trial has chosen them. */
@@ -101,7 +97,7 @@ export class RaceTests {
     const { isStated, hasSlo } = this.#conditions
     const names = [...new Set([...aims.map(({ test }) => test), ...costTests])]
     if (isForSpeed(candidate))
-      return this.#ofSpeed.filter(
+      return this.ofSpeed.filter(
         ({ name, metrics }) => names.includes(name) || (names.includes('full') && metrics.includes(CAPACITY)),
       )
     const needsGoal =
@@ -111,7 +107,7 @@ export class RaceTests {
         name === 'light' || name === 'objective' ? [] : costTest(name, this.#conditions, aims),
       ),
       ...(needsGoal
-        ? this.#ofSpeed
+        ? this.ofSpeed
             .slice(0, 1)
             .map((test) => ({ ...test, name: 'objective' as const, metrics: isStated ? test.metrics.slice(0, 1) : [] }))
         : []),

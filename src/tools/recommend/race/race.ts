@@ -37,7 +37,6 @@ const MISSED: readonly RaceRow['outcome'][] = ['no-gain', 'loss', 'unconfirmed']
 const NOT_ONE_BY_ONE: HiddenCost = {
   cost: 'the lines gain only together, so one of them may be harmless',
   question: 'Can you do without all of them?',
-  losses: [],
 }
 
 export class Race {
@@ -125,19 +124,15 @@ export class Race {
     return this.#rows.filter((row) => isMade(row) || (row.outcome === 'gain' && row.candidate.source === 'own'))
   }
 
-  /** A gain on top of an offer is an offer too. */
+  /** The earlier rows stay unless the new pairs confirm a gain. A gain on top of an offer is an offer too. */
   async #retry(earlier: readonly RaceRow[], candidate: Candidate): Promise<void> {
     const offers = this.#lifted.filter((row) => !isMade(row)).map((row) => row.candidate.name)
-    const needsOffers = {
-      cost: `it gains only together with ${listed(offers)}`,
-      question: 'Do you accept both?',
-      losses: [],
-    }
-    await this.#replace(
-      earlier,
-      offers.length === 0 ? candidate : withHiddenCost(candidate, needsOffers),
-      this.#lifted.map((row) => row.candidate),
-    )
+    const needsOffers = { cost: `it gains only together with ${listed(offers)}`, question: 'Do you accept both?' }
+    const base = this.#lifted.map((row) => row.candidate)
+    const row = await this.#measure(offers.length === 0 ? candidate : withHiddenCost(candidate, needsOffers), base)
+    if (row.outcome !== 'gain') return
+    this.#rows = this.#rows.filter((each) => !earlier.includes(each))
+    this.record(row)
   }
 
   /**
@@ -239,14 +234,6 @@ export class Race {
   annul(row: RaceRow, why: string): void {
     this.#rows = this.#rows.filter((each) => each !== row)
     this.record(rowWithoutPairs(row.candidate, 'not-measured', why))
-  }
-
-  /** The earlier rows stay unless the new pairs confirm a gain. */
-  async #replace(earlier: readonly RaceRow[], candidate: Candidate, base: readonly Candidate[]): Promise<void> {
-    const row = await this.#measure(candidate, base)
-    if (row.outcome !== 'gain') return
-    this.#rows = this.#rows.filter((each) => !earlier.includes(each))
-    this.record(row)
   }
 
   #open(candidate: Candidate, without: readonly Candidate[], withChange: readonly Candidate[]): Comparison {

@@ -4,7 +4,7 @@ import type { Metrics } from '../../../harness/trial/trial.ts'
 import { bundleOf, needsPairs, settingsOfAll, type Candidate } from '../candidates/candidate.ts'
 import { UNSPLIT_BUNDLE, withCostOfEngine, withHiddenCost } from '../candidates/consent.ts'
 import { entrantsOf, type FirstTrial } from '../candidates/entrants.ts'
-import { hasLoad } from '../facts/checked-load.ts'
+import { hasFullLoad } from '../facts/checked-load.ts'
 import { objectiveValue, type Objective } from '../facts/objective.ts'
 import { settingsText, type SettingValues } from '../facts/settings.ts'
 import { trialsWith, type RaceResult } from '../race/race-result.ts'
@@ -59,7 +59,7 @@ export async function runRace(run: RaceRun): Promise<RaceResult> {
   const first = trial?.outcome.kind === 'measured' ? trial.outcome : (known?.first ?? null)
   const startFailure = trial && failureOf(trial, objective)
   const isWide = trial !== null && (run.isRaceOnly !== true || startFailure !== null)
-  const opsPerSecond = (plan !== null && hasLoad(plan, 'full') ? first?.metrics[CAPACITY] : null) ?? null
+  const opsPerSecond = (plan !== null && hasFullLoad(plan) ? first?.metrics[CAPACITY] : null) ?? null
   const tests = new RaceTests({ hasSlo: false, costs: [], ...run, start: space.start, isStated: isWide, opsPerSecond })
   // The wide search has the user's values within its space.
   const isSearched = ({ source, settings }: Candidate): boolean =>
@@ -186,7 +186,7 @@ async function judgeProposals(
     await race.judgeGroup(name, [first, ...others])
     // The trial of the search has worked with these values, and the budget has none left for pairs.
     const lacksTime = race.rows.some(({ outcome }) => outcome === 'no-time')
-    if (race.isFailing && lacksTime && search.model.winner !== null) {
+    if (race.isFailing && lacksTime && search.model.hasWorked) {
       const all = bundleOf(`${name}-all`, [first, ...others])
       race.record(rowWithoutPairs(others.length === 0 ? all : withHiddenCost(all, UNSPLIT_BUNDLE), 'gain'))
     }

@@ -10,6 +10,7 @@ import { augmentedImprovement, normalShare } from './expected-improvement.ts'
 import { fitProcess } from './fit-process.ts'
 import { GaussianProcess } from './gaussian-process.ts'
 import type { Prediction, ProcessShape, Sample } from './gaussian-process.ts'
+import { highest } from '../../../base/kernel/amounts.ts'
 
 /** A finished trial, as input for the search. */
 export interface Observation {
@@ -37,12 +38,6 @@ interface SearchOptions {
   readonly given: readonly Point[]
   /** Length of all other trials, as a share of a full trial. Default 0.5. */
   readonly fraction?: number
-}
-
-interface Recommended {
-  /** Index into the observations. */
-  readonly index: number
-  readonly prediction: Prediction
 }
 
 // A change of any of these values changes the trials for a seed, and saved searches could not be resumed.
@@ -112,18 +107,11 @@ export class BayesianSearch {
     return random === null ? null : { point: random, fraction }
   }
 
-  /**
-   * The tried configuration with the best prediction of the model, which is not always the best single trial. Null when none is allowed.
-   */
-  recommend(history: readonly Observation[]): Recommended | null {
+  /** The allowed trial with the best prediction of the model, which is not always the best single trial. */
+  recommend(history: readonly Observation[], among = history): Observation | undefined {
     const process = this.#process(history)
-    let best: Recommended | null = null
-    history.forEach(({ point, isAllowed, value }, index) => {
-      if (!isAllowed || value === null || process === null) return
-      const prediction = process.predict(point)
-      if (best === null || prediction.mean > best.prediction.mean) best = { index, prediction }
-    })
-    return best
+    const allowed = among.filter(({ isAllowed }) => isAllowed)
+    return highest(allowed, ({ point }) => process?.predict(point).mean ?? -Infinity)
   }
 
   /** The prediction for a full-length trial; null without enough data. */

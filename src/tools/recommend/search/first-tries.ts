@@ -5,8 +5,10 @@ import type { BottleneckCause } from '../../../harness/measure/result/bench-resu
 import { SHORT_FLUSH_DELAY } from '../candidates/known-changes.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import type { ConfigurationSpace } from '../space/configuration-space.ts'
-import { searchFactsOf } from '../space/search-facts.ts'
 import type { Cause } from '../trials/trial-log.ts'
+import type { JvmKey } from '../../../plan/model/planned-jvm.ts'
+import { isJvmKey } from '../../../plan/model/jvm-options.ts'
+import { findKnob } from '../../../config/catalogue/catalogue.ts'
 
 const LIMITS: Readonly<Partial<Record<BottleneckCause, Limit>>> = {
   'disk-syncs': 'disk-syncs',
@@ -36,20 +38,18 @@ const HINTS: Readonly<Partial<Record<BottleneckCause | 'apache', readonly Settin
 
 /** For any bottleneck, the most promising first. */
 export function promisingChanges({ engine }: Pick<RunPlan, 'engine'>): readonly SettingValues[] {
-  return engine === 'apache' ? knownValues(engine) : []
+  return engine === 'apache' ? (HINTS.apache ?? []) : []
+}
+
+const RELIEVED_BY_JVM: Readonly<Record<JvmKey, readonly Limit[]>> = {
+  'jvm.collector': ['gc', 'cpu'],
+  'jvm.heapMiB': ['gc'],
+  'jvm.gcThreads': ['gc', 'cpu'],
 }
 
 function isFor({ cause, setting }: Cause, key: string): boolean {
-  const limit = LIMITS[cause]
-  return key === setting || (limit !== undefined && relieves(key, limit))
-}
-
-function relieves(key: string, limit: Limit): boolean {
-  return searchFactsOf(key).relieves?.includes(limit) === true
-}
-
-function knownValues(when: keyof typeof HINTS): readonly SettingValues[] {
-  return HINTS[when] ?? []
+  const relieved = isJvmKey(key) ? RELIEVED_BY_JVM[key] : (findKnob(key)?.search?.relieves ?? [])
+  return key === setting || relieved.some((limit) => limit === LIMITS[cause])
 }
 
 /**
@@ -62,12 +62,12 @@ export function changesFor(found: Cause | undefined, space: ConfigurationSpace):
   const { cause, setting } = found
   const isForCause = (key: string): boolean => isFor(found, key)
   const reverted = [...fallbacks].filter(([key, value]) => isForCause(key) && start.get(key) !== value)
-  const unlimited = setting === null || reverted.length > 0 ? undefined : searchFactsOf(setting).unlimited
+  const unlimited = setting === null || reverted.length > 0 ? undefined : findKnob(setting)?.search?.unlimited
   return [
     ...reverted.map(([key, value]) => ({ [key]: value })),
     ...(setting === null || unlimited === undefined ? [] : [{ [setting]: unlimited }]),
     ...(cause === 'gc' ? largerHeap(space) : []),
-    ...knownValues(cause),
+    ...(HINTS[cause] ?? []),
     ...promising.filter((change) => Object.keys(change).some(isForCause)),
   ]
 }

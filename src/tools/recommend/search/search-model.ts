@@ -71,21 +71,16 @@ export class SearchModel {
     return this.#configurationOf(values.indexOf(Math.max(...values)))
   }
 
-  /** The tried configuration with the best prediction; null when none has worked. */
-  get winner(): Configuration | null {
-    const best = this.#search.recommend(this.#history)
-    if (best !== null) return this.#configurationOf(best.index)
-    // A single value is too little for a model.
-    return this.#history.some(({ isAllowed }) => isAllowed) ? this.bestTrial : null
+  get hasWorked(): boolean {
+    return this.#history.some(({ isAllowed }) => isAllowed)
   }
 
-  /** The same among the configurations that differ from the start. */
+  /** The tried configuration with the best prediction, besides the start; null when none has worked. */
   get bestChanged(): Configuration | null {
-    const changed = this.#history
-      .flatMap(({ isAllowed }, index) => (isAllowed ? [this.#configurationOf(index)] : []))
-      .filter((configuration) => changedKeys(this.#input.space.start, configuration).length > 0)
-      .map((configuration) => ({ configuration, mean: this.mean(configuration) }))
-    return changed.sort((one, other) => other.mean - one.mean)[0]?.configuration ?? null
+    const { start } = this.#input.space
+    const changed = this.#history.filter((_, index) => changedKeys(start, this.#configurationOf(index)).length > 0)
+    const best = this.#search.recommend(this.#history, changed)
+    return best === undefined ? null : this.#configurationOf(this.#history.indexOf(best))
   }
 
   predict(configuration: Configuration): Prediction | null {

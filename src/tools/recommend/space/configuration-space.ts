@@ -3,6 +3,7 @@ import type { SettingValues } from '../facts/settings.ts'
 import { codedDimension, decodeText, encodeText, type CodedDimension } from './knob-range.ts'
 import type { SearchSpace } from './search-space.ts'
 import { retiredLineOf } from '../facts/retired-lines.ts'
+import { groupsOf } from '../../../base/kernel/groups.ts'
 
 /** The text of every searched knob, by key. */
 export type Configuration = ReadonlyMap<string, string>
@@ -91,9 +92,7 @@ export class ConfigurationSpace {
       const needed = this.#space.dimensions.find((dimension) => dimension.key === key)?.knob.needs?.key
       return needed !== undefined && keys.includes(needed) ? needed : key
     }
-    const groups = new Map<string, string[]>()
-    for (const key of keys) groups.set(leaderOf(key), [...(groups.get(leaderOf(key)) ?? []), key])
-    return [...groups.values()]
+    return groupsOf(keys, leaderOf)
   }
 
   isFeasible(point: Float64Array): boolean {

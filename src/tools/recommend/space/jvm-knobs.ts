@@ -10,6 +10,7 @@ import type { PlanChoice } from './plan-choice.ts'
 import type { SearchKnob } from '../../../config/catalogue/search-knob.ts'
 import { editedPlan } from '../../../plan/steps/plan-overlay.ts'
 import { heapOf } from '../../../plan/model/heap.ts'
+import type { Machine } from '../../../harness/measure/machine/machine-check.ts'
 
 /** The pauses of other collectors than G1 grow with the heap: above this size they approach the time limits of an ensemble. */
 const LONG_PAUSES_MIB = 4_096
@@ -17,10 +18,7 @@ const LONG_PAUSES_MIB = 4_096
 const HEAP_FACTORS: readonly number[] = [2, 4]
 const GC_THREADS_FULL = 8
 
-interface JvmMachine {
-  readonly cores: number
-  readonly memoryBytes: number
-}
+type JvmMachine = Pick<Machine, 'cores' | 'memoryBytes'>
 
 export interface JvmKnob {
   readonly knob: SearchKnob & { readonly key: JvmKey }

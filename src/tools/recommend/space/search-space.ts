@@ -24,7 +24,13 @@ import { rangeOf, type KnobRange } from './knob-range.ts'
 import { CHOICE_TRADES, type PlanChoice } from './plan-choice.ts'
 import { activitiesOf } from './workload-activities.ts'
 
-const LEFT_TO_LINT = { isSearched: false, because: 'your value harms clients, so it is removed' }
+interface Reason {
+  readonly isSearched: boolean
+  readonly because: string
+}
+
+const yes = (because: string): Reason => ({ isSearched: true, because })
+const no = (because: string): Reason => ({ isSearched: false, because })
 
 export interface SearchDimension {
   readonly key: string
@@ -81,8 +87,9 @@ export function searchSpaceOf(plan: RunPlan, options: SpaceOptions, machineCores
   const problems: Problem[] = []
   checkNames('--knobs', options.knobs ?? [], problems)
   checkNames('--allow-unsafe', options.allowUnsafe, problems)
-  for (const key of options.allowUnsafe) if (tierOf(key) !== 'unsafe') problems.push(notUnsafe(key))
-  for (const key of options.knobs ?? []) if (tierOf(key) === 'unsafe') checkAllowed(key, '--knobs', options, problems)
+  for (const key of options.allowUnsafe) if (searchKnob(key)?.tier !== 'unsafe') problems.push(notUnsafe(key))
+  for (const key of options.knobs ?? [])
+    if (searchKnob(key)?.tier === 'unsafe') checkAllowed(key, '--knobs', options, problems)
   const pinned = options.pins.flatMap((text) => readPin(text, plan, options, problems) ?? [])
   throwProblems(problems)
 
@@ -97,14 +104,11 @@ export function searchSpaceOf(plan: RunPlan, options: SpaceOptions, machineCores
   const left: ExcludedKnob[] = []
   for (const knob of SEARCH_KNOBS) {
     const { key, tier } = knob
-    const because = reasonAgainst(knob, largest(plan, options.choices), options)
-    if (because !== null) {
-      left.push({ key, tier, because })
-      continue
-    }
     const pin = pinned.find((each) => each.key === key)
-    if (pin !== undefined) {
-      left.push({ key, tier, because: `pinned to ${shownValue(key, pin.value)}` })
+    const because =
+      reasonAgainst(knob, largest(plan, options.choices), options) ?? (pin && `pinned to ${shownValue(key, pin.value)}`)
+    if (because !== undefined) {
+      left.push({ key, tier, because })
       continue
     }
     const fallback = defaultText(key, cores, valueOf)
@@ -115,7 +119,7 @@ export function searchSpaceOf(plan: RunPlan, options: SpaceOptions, machineCores
     const isOdd = line !== undefined && line.value !== fallback && settingOrigin(line).kind === 'line'
     const chosen =
       retiredLineOf(key, start) !== null && !isAsked
-        ? LEFT_TO_LINT
+        ? no('your value harms clients, so it is removed')
         : reasonFor(knob, options, isOdd ? line.origin : null, active)
     const retiredValues = RETIRED_LINES.flatMap((retired) => (isAsked && retired.key === key ? retired.value : []))
     if (chosen.isSearched) {
@@ -146,7 +150,7 @@ export function searchSpaceOf(plan: RunPlan, options: SpaceOptions, machineCores
 
 /** The servers use the default instead of such a number. */
 function isMalformed({ key, value }: Pick<Setting, 'key' | 'value'>): boolean {
-  const range = SEARCH_KNOBS.find((knob) => knob.key === key)?.range
+  const range = searchKnob(key)?.range
   return range !== undefined && range.kind !== 'words' && (javaLong(value) ?? javaDecodedInt(value)) === null
 }
 
@@ -163,11 +167,7 @@ function reasonForJvm(
   plan: RunPlan,
   { knobs, keptJvm }: SpaceOptions,
   pinned: readonly Setting[],
-): { readonly isSearched: boolean; readonly because: string } {
-  const no = (because: string): { readonly isSearched: false; readonly because: string } => ({
-    isSearched: false,
-    because,
-  })
+): Reason {
   if (plan.engine !== 'apache') return no('it configures the Java runtime, which the built-in engine does not use')
   const pin = pinned.find((each) => each.key === key)
   if (pin !== undefined) return no(`pinned to ${pin.value}`)
@@ -179,7 +179,7 @@ function reasonForJvm(
   if (kept !== undefined) return no(kept)
   if (knobs !== null && !isAsked) return no('not selected by --knobs')
   if (words.length < 2) return no('this machine allows only one value')
-  return { isSearched: true, because: isAsked ? '--knobs' : 'searched by default' }
+  return yes(isAsked ? '--knobs' : 'searched by default')
 }
 
 /** The plan with the largest ensemble size of the search, so that knobs which only affect that size are included. */
@@ -215,22 +215,16 @@ function reasonFor(
   { knobs }: SpaceOptions,
   origin: string | null,
   active: ReadonlySet<string>,
-): { readonly isSearched: boolean; readonly because: string } {
-  if (tier === 'unsafe') return { isSearched: true, because: '--allow-unsafe' }
-  if (knobs !== null) {
-    const isAsked = knobs.includes(key)
-    return { isSearched: isAsked, because: isAsked ? '--knobs' : 'not selected by --knobs' }
-  }
-  if (!affects.some((activity) => active.has(activity))) {
-    return { isSearched: false, because: `the workload has no ${affects.join(' and no ')}` }
-  }
-  if (origin !== null) return { isSearched: true, because: `set in ${origin}` }
-  if (tier === 'usual') return { isSearched: true, because: 'searched by default' }
-  return { isSearched: false, because: 'optional; add it with --knobs' }
+): Reason {
+  if (tier === 'unsafe') return yes('--allow-unsafe')
+  if (knobs !== null) return knobs.includes(key) ? yes('--knobs') : no('not selected by --knobs')
+  if (!affects.some((activity) => active.has(activity))) return no(`the workload has no ${affects.join(' and no ')}`)
+  if (origin !== null) return yes(`set in ${origin}`)
+  return tier === 'usual' ? yes('searched by default') : no('optional; add it with --knobs')
 }
 
-function tierOf(key: string): Tier | null {
-  return SEARCH_KNOBS.find((knob) => knob.key === key)?.tier ?? null
+function searchKnob(key: string): SearchKnob | undefined {
+  return SEARCH_KNOBS.find((knob) => knob.key === key)
 }
 
 function checkNames(where: string, keys: readonly string[], problems: Problem[]): void {
@@ -251,7 +245,7 @@ function checkNames(where: string, keys: readonly string[], problems: Problem[])
 
 function checkAllowed(key: string, where: string, { allowUnsafe }: SpaceOptions, problems: Problem[]): void {
   if (allowUnsafe.includes(key)) return
-  const trades = SEARCH_KNOBS.find((knob) => knob.key === key)?.trades ?? ''
+  const trades = searchKnob(key)?.trades ?? ''
   problems.push({
     code: 'UsageConflict',
     where: `${where} ${key}`,
@@ -295,8 +289,8 @@ function readPin(text: string, plan: RunPlan, options: SpaceOptions, problems: P
   const findings = noFindings()
   checkSetting(setting, findings)
   problems.push(...findings.problems)
-  const unsafe = SEARCH_KNOBS.find((knob) => knob.key === setting.key && knob.tier === 'unsafe')
-  if (unsafe !== undefined && setting.value !== safeWord(unsafe)) checkAllowed(setting.key, where, options, problems)
+  const knob = searchKnob(setting.key)
+  if (knob?.tier === 'unsafe' && setting.value !== safeWord(knob)) checkAllowed(setting.key, where, options, problems)
   return setting
 }
 

@@ -52,8 +52,8 @@ export async function comparePrices(
         disturbances: own,
         // Only JVMs suit other configurations.
         ...(servers?.kind === 'warm-jvms' && { servers }),
-        ...(hosts && { hosts }),
-        ...(onLeftBehind && { onLeftBehind }),
+        hosts,
+        onLeftBehind,
         onBlock,
       },
     )

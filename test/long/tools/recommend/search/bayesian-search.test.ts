@@ -47,7 +47,7 @@ test('finds the maximum of a function with a category, and beats the same number
   const own = seeds.map((seed) => {
     const search = searchWith(seed)
     const history = run(search, new Prng(seed))
-    return 0.4 - height(history[search.recommend(history)?.index ?? 0]?.point ?? START)
+    return 0.4 - height(search.recommend(history)?.point ?? START)
   })
   const chance = seeds.map((seed) => {
     const prng = new Prng(seed)
@@ -95,9 +95,9 @@ test('recommends no configuration that failed or broke a constraint', () => {
   const good = observed([0.1, 0.9, 0, 0], 0.1, true)
   const broken = observed([0.5, 0.5, 0, 0], 9, false)
   const crashed = observed([0.6, 0.4, 0, 2], null, false)
-  expect(search.recommend([good, broken, crashed])?.index).toBe(0)
-  expect(search.recommend([broken, crashed])).toBeNull()
-  expect(search.recommend([crashed])).toBeNull()
+  expect(search.recommend([good, broken, crashed])).toBe(good)
+  expect(search.recommend([broken, crashed])).toBeUndefined()
+  expect(search.recommend([crashed])).toBeUndefined()
 })
 
 test('avoids a region where trials fail, although the objective increases towards it', () => {
@@ -116,5 +116,5 @@ test('avoids a region where trials fail, although the objective increases toward
   }
   // The search may explore the boundary, but not the region far beyond it.
   for (const { point } of history.slice(-10)) expect(point[1]).toBeLessThan(0.8)
-  expect(history[search.recommend(history)?.index ?? 0]?.value).toBeGreaterThan(0.5)
+  expect(search.recommend(history)?.value).toBeGreaterThan(0.5)
 })
