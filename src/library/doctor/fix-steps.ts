@@ -125,7 +125,7 @@ export async function fixStepsOf(
       indented(
         2,
         list(
-          listed.map((change) => [lineOf(change), `: ${mainCostText(change)}`.replace(/: $/, '')]),
+          listed.map((change) => [lineOf(change), `: ${mainCostText([change])}`.replace(/: $/, '')]),
           2,
         ),
       ),

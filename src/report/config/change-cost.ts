@@ -27,8 +27,12 @@ const COSTS: Readonly<Record<string, { readonly higher: string; readonly lower?:
   initLimit: { higher: 'A copy that hangs is noticed later.' },
 }
 
-/** One sentence; empty if zktune knows neither a cost nor an effect. */
-export function mainCostText({ key, from, to }: ValueChange): string {
-  const own = to === null ? undefined : COSTS[key]?.[Number(to) > Number(from) ? 'higher' : 'lower']
-  return own ?? costsOfChange(key, from, to)[0]?.text ?? effectOfChange(key, from, to) ?? ''
+/** One sentence for these lines; empty if zktune knows neither a cost nor an effect. */
+export function mainCostText(lines: readonly ValueChange[]): string {
+  const costs = lines.flatMap(({ key, from, to }) => {
+    const own = to === null ? undefined : COSTS[key]?.[Number(to) > Number(from) ? 'higher' : 'lower']
+    return own ?? costsOfChange(key, from, to)[0]?.text ?? []
+  })
+  const [effect] = lines.flatMap(({ key, from, to }) => effectOfChange(key, from, to) ?? [])
+  return costs[0] ?? (effect === undefined ? '' : `The effect: ${effect}.`)
 }

@@ -102,7 +102,7 @@ export function nextSteps(
     checklist === null
       ? null
       : { lead: 'Roll out:', hasSection: true, textAfter: (own: string) => line(`${own} follow ${checklist}`) },
-    isForNewServers(recommendation) && hasConfiguration(recommendation) ? deployStep(recommendation, folder) : null,
+    isForNewServers(recommendation) && hasConfiguration(recommendation) ? deployStep(folder) : null,
     step('After the rollout:', checklist && next.afterRollout),
     trouble.some(isAcute) ? null : doctor,
     unfinished,
@@ -175,15 +175,9 @@ function memoryStep(recommendation: Recommendation, next: NextCommands): Step | 
   }
 }
 
-function deployStep(recommendation: Recommendation, folder: string): Step {
-  const namesPage = isMeasured(recommendation)
-  const where = namesPage ? `in ${folder}/${PAGE_FILE}` : 'above'
-  return {
-    lead: 'Deploy:',
-    hasSection: true,
-    namesPage,
-    textAfter: (own) => line(`${own} follow "Your steps" ${where}`),
-  }
+function deployStep(folder: string): Step {
+  const textAfter = (own: string): Document => line(`${own} follow "Your steps" in ${folder}/${PAGE_FILE}`)
+  return { lead: 'Deploy:', hasSection: true, namesPage: true, textAfter }
 }
 
 function repairStep({ proposals }: Recommendation, next: NextCommands): Step {

@@ -65,7 +65,8 @@ export interface ScreenParts {
   readonly next: Document
 }
 
-export function screenOf(recommendation: Recommendation, parts: ScreenParts): Document {
+/** @param canScroll the answer is then repeated at the end */
+export function screenOf(recommendation: Recommendation, parts: ScreenParts, canScroll = true): Document {
   const { newServers, sizing } = recommendation
   if (newServers !== undefined) {
     const shared = { dangers: dangersOf(recommendation), demand: demandText(sizing?.production ?? {}) }
@@ -84,7 +85,7 @@ export function screenOf(recommendation: Recommendation, parts: ScreenParts): Do
     WAITING_TITLE,
     indented(2, waitingList(recommendation, changed), waitingEffects(recommendation)),
   )
-  const outcome = outcomeText(recommendation, changed)
+  const outcome = canScroll ? outcomeText(recommendation, changed) : ''
   const isShort = awaitedShortages(sizing).length > 0
   const unknowns = unknownNotes(recommendation)
   const notes = notesOf(recommendation).filter((note) => !unknowns.includes(note))

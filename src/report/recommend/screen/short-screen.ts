@@ -42,9 +42,12 @@ interface Detail {
 }
 
 export function shortScreen(recommendation: Recommendation, parts: ShortParts): Document {
-  const whole = screenOf(recommendation, parts)
-  // The steps for new servers are the answer, and no other output has them.
-  if (recommendation.newServers !== undefined) return whole
+  const { newServers } = recommendation
+  if (newServers !== undefined)
+    return fitted(newServers, [{ steps: [] }, { assumptions: [] }], (shown) =>
+      screenOf({ ...recommendation, newServers: shown }, parts),
+    )
+  const whole = screenOf(recommendation, parts, false)
   const sentences = headlineSentences(recommendation, parts.changed).length
   const problems = openProblems(recommendation).length
   const waiting = waitingProposals(recommendation).length
@@ -146,10 +149,11 @@ function changeItem(proposal: DecidedProposal, lines: readonly ListedChange[], i
   const measured = row === null ? '' : costsText(row)
   const sentences = [
     gain === null ? '' : `${capitalised(metricWords(gain.metric))} ${changeRange(gain)}.`,
-    measured === '' ? (lines.map(mainCostText).find((text) => text !== '') ?? '') : `The cost: ${measured}.`,
+    measured === '' ? mainCostText(lines) : `The cost: ${measured}.`,
   ].filter((text) => text !== '')
   return [
-    joined(lines.map(lineOf)),
+    // A removal comes last, so that it cannot be read as covering the other lines.
+    joined(lines.toSorted((one, other) => Number(one.to === null) - Number(other.to === null)).map(lineOf)),
     isByHand ? ', by hand' : '',
     sentences.length === 0 ? '' : `: ${sentences.join(' ')}`,
   ]

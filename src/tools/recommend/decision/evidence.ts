@@ -79,6 +79,8 @@ export interface TrialResults {
   readonly wholeAdvice?: Measured<RaceRow>
   /** The expected data tree: `--tree`, or the znodes of the workload. */
   readonly tree: TreeSize
+  /** `--average-writes`: writes per second in production; absent when it was not given. */
+  readonly averageWrites?: number
   /** `--tolerate`; absent when it was not given. */
   readonly tolerate?: number
   /** Only in the results of earlier releases. */

@@ -265,6 +265,7 @@ function resultsOf(task: RecommendTask, found: TrialFindings, servers: TrialServ
     ...(today && { today }),
     race,
     tree: statedTree ?? treeOf(task.plan.workload),
+    ...(task.averageWrites === null ? {} : { averageWrites: task.averageWrites }),
     ...(task.tolerate === null ? {} : { tolerate: task.tolerate }),
     ...(isGeneratorFull({ plan, race }) && { isGeneratorFull: true }),
     ...(headroom ? { headroom } : {}),
