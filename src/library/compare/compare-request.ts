@@ -4,7 +4,6 @@ import { DAY_MS } from '../../base/kernel/units.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import type { CompareLength } from '../../tools/compare/compare-length.ts'
 import { costsForFlag } from '../../harness/measure/costs/planned-costs.ts'
-import { CYCLE_COSTS } from '../../harness/measure/costs/cost-metrics.ts'
 import { thisMachine } from '../../harness/measure/machine/machine-check.ts'
 import { checkReleaseFlag } from '../plan/chosen-release.ts'
 import { gather, throwProblems } from '../../base/kernel/problems.ts'
@@ -200,7 +199,7 @@ function readRequest(arms: readonly Arm[], flags: CompareFlags, problems: Proble
     {
       plans: arms.map(({ plan }) => plan),
       repeatsPlans: !isAnswered && flags.sweep === undefined,
-      sparesServers: asked.every(({ name }) => isOfSpeed(name) || CYCLE_COSTS.some((each) => each === name)),
+      sparesServers: asked.every(({ name }) => isOfSpeed(name) || /^(cycle|spike|disk)\./.test(name)),
       freshJvm: flags.freshJvm === true,
       costs: flags.costs,
       hasBudget: length.kind !== 'decided',

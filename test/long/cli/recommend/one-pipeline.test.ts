@@ -28,7 +28,7 @@ test('every path names a missing voter first, and before any restart', async () 
     expect((await zktune('report', folder)).stdout).toMatch(/^Fix 1 problem[^]* is missing/)
   }
   for (const { page } of [quick, measured])
-    expect(page.split('<details>')[0]).toMatch(/## Rollout[^#]*- Solve this before you restart.* is missing/)
+    expect(page.split('<details>')[0]).toMatch(/## Risk[^#]*- Solve this before you restart.* is missing/)
   const command = /zktune (doctor [^`\n]*)/.exec(quick.page)?.[1] ?? ''
   expect((await zktune(...command.split(' '))).stdout).toContain(incidents[0]?.title)
 })
