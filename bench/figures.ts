@@ -46,6 +46,8 @@ const LOAD: LeanLoad = {
   seconds: 3,
   ratePerSecond: null,
 }
+/** The median of reads and writes together jumps between the two. */
+const WRITES = { ...LOAD, get: 0, set: 100 }
 const SECONDS = { warmup: 15, settling: 8, compiling: 10, compilingMax: 180 }
 /** The JVMs have finished compiling when their compilers take less than this part of their CPU time. */
 const COMPILING_MAX = 0.02
@@ -63,13 +65,13 @@ const CHECKS: Readonly<Record<string, (...sizes: number[]) => Promise<readonly R
 }
 const CASES = [
   'spikes:200000:20000:1000',
-  'spikes:500000:30000:1000',
+  'spikes:400000:40000:1500',
   'cycle:300000:20000:500',
   'cycle:300000:100000:3000',
   'restart:100000:200000',
   'restart:600000:1000000',
-  'limit:0.2:500',
-  'limit:0.375:1000',
+  'limit:0.2:200',
+  'limit:0.375:500',
 ]
 
 const home = process.env['ZOOKEEPER_HOME'] ?? ''
@@ -259,11 +261,11 @@ async function limit(cores = 0, ratePerSecond = 0): Promise<readonly Row[]> {
   const plain = await plainLimit(cores, ratePerSecond)
   const flags = [...flagsOf(0, 100_000), '--set', `cores=${cores}`]
   const full = bench([...flags, '--closed', '--in-flight', String(LOAD.inFlight), '--duration', '10s'])
-  const { phases } = bench([...flags, '--rate', String(ratePerSecond), '--duration', '15s'])
+  const { phases } = bench([...flags, '--set', 'reads=0%', '--rate', String(ratePerSecond), '--duration', '15s'])
   return [
     ['ops/s', [fullLoadThroughput(full)], plain.map(({ opsPerSecond }) => opsPerSecond)],
     ...(['p50', 'p99'] as const).map((name): Row => [
-      `${name} in µs`,
+      `write ${name} in µs`,
       phases.flatMap(({ latencyUs }) => latencyUs[name] ?? []),
       plain.map(({ latencyUs }) => latencyUs[name]),
     ]),
@@ -289,7 +291,7 @@ async function plainLimit(cores: number, ratePerSecond: number) {
     const rounds = []
     for (let count = 0; count < REPEATS; count++) {
       const { opsPerSecond } = await runLean(lean, site.addresses, LOAD)
-      const { latencyUs } = await runLean(lean, site.addresses, { ...LOAD, seconds: 5, ratePerSecond })
+      const { latencyUs } = await runLean(lean, site.addresses, { ...WRITES, seconds: 5, ratePerSecond })
       rounds.push({ opsPerSecond, latencyUs })
     }
     return rounds
@@ -324,7 +326,8 @@ async function timeUntil(isDone: () => Promise<boolean>, begin?: () => void): Pr
 
 function flagsOf(znodes: number, snapCount: number): readonly string[] {
   const servers = ['--engine', 'apache', '--zookeeper-home', home, '--heap', `${HEAP_MIB}MiB`]
-  const load = ['--size', `${VALUE_BYTES}B`, '--sessions', String(LOAD.sessions)]
+  // The generator in C sends at equal distances.
+  const load = ['--size', `${VALUE_BYTES}B`, '--sessions', String(LOAD.sessions), '--arrivals', 'constant']
   const tree = znodes === 0 ? [] : ['--tree', `${znodes}x${VALUE_BYTES}B`]
   return [...servers, '--set', `snapCount=${snapCount}`, ...load, ...tree, '--no-results']
 }

@@ -12,7 +12,7 @@ export interface RecordedSnapshot {
   readonly server: number
   readonly startMs: number
   readonly durationMs: number
-  /** The time after its end in which it was flushed to the disk. Absent: the system does that when it chooses. */
+  /** The time from its end until it was flushed to the disk. Absent: the system does that when it chooses. */
   readonly flushMs?: number
 }
 
@@ -51,9 +51,11 @@ export function cycleOf(
   const delays = (snapshot: RecordedSnapshot, atMs: number): boolean =>
     atMs >= snapshot.startMs && atMs <= delaysUntilMs(snapshot)
   const between = latencyWhere(recording, (atMs) => !snapshots.some((each) => delays(each, atMs)))
-  const slowestUs = whole.flatMap(
-    (each) => latencyWhere(recording, (atMs) => delays(each, atMs)).nearestRankUs(1_000) ?? [],
-  )
+  // A server does not flush its snapshot, so zktune's flush is no part of the spike.
+  const slowestUs = whole.flatMap((each) => {
+    const endMs = each.flushMs === undefined ? Infinity : each.startMs + each.durationMs + TAIL_MS
+    return latencyWhere(recording, (atMs) => delays(each, atMs) && atMs < endMs).nearestRankUs(1_000) ?? []
+  })
   const snapshotMs = mean(whole.map(({ durationMs }) => durationMs))
   const cycle: SnapshotCycle = {
     intervalMs,

@@ -28,7 +28,7 @@ interface SnapshotLoad {
   readonly laterMs: number
   /** The load goes on for this time after the snapshot. */
   readonly tailMs: number
-  /** The file goes to the disk at once, and not when the system chooses. */
+  /** The file goes to the disk after the spike, and not when the system chooses. */
   readonly flushes: boolean
 }
 
@@ -45,7 +45,7 @@ export async function snapshotUnderLoad(
     const durationMs = await untilAborted(control.probe(server, 'snapshot'), signal)
     if (durationMs === null) throw signal.reason
     const writtenMs = machineMs()
-    if (flushes) await control.flushSnapshots(server)
+    if (flushes) await sleep(tailMs).then(() => control.flushSnapshots(server))
     return { server, startMs: writtenMs - durationMs, durationMs, flushMs: machineMs() - writtenMs }
   }
   const keepLoading = async (): Promise<void> => {

@@ -88,7 +88,7 @@ export function cycleMeasurementMs(plan: RunPlan, effort: CycleEffort): number {
   const intervalMs = plannedIntervalMs(plan) ?? Infinity
   const method = cycleMethod(plan, intervalMs, Number.isFinite(intervalMs) ? effort : 'trial')
   if ('loadMs' in method) return BETWEEN_MS + method.loadMs
-  return BETWEEN_MS + method.snapshots * (LEAD_MS + expectedSnapshotMs(plan) + TAIL_MS + method.gapMs)
+  return BETWEEN_MS + method.snapshots * (LEAD_MS + expectedSnapshotMs(plan) + 2 * TAIL_MS + method.gapMs)
 }
 
 export function cycleMethod(plan: RunPlan, intervalMs: number, effort: CycleEffort): CycleMethod {
@@ -170,7 +170,7 @@ class CycleRecording {
 
   /**
    * A pause of the load would let the queues drain, so one step should cover the whole snapshot. The syncs of the log wait when the file
-   * goes to the disk, which the system can put off for half a minute. So that happens at once, and counts as a part of the snapshot.
+   * goes to the disk, which the system can put off for half a minute. So that happens after the spike, in a time that does not count.
    */
   async forceSnapshot(server: number): Promise<void> {
     const { plan, control, signal } = this.#run
