@@ -46,6 +46,8 @@ const LOAD: LeanLoad = {
   seconds: 3,
   ratePerSecond: null,
 }
+/** The generator in C sends at equal distances. */
+const rateFlags = (perSecond: number): readonly string[] => ['--rate', String(perSecond), '--arrivals', 'constant']
 /** The median of reads and writes together jumps between the two. */
 const WRITES = { ...LOAD, get: 0, set: 100 }
 const SECONDS = { warmup: 15, settling: 8, compiling: 10, compilingMax: 180 }
@@ -111,8 +113,7 @@ async function spikes(znodes = 0, snapCount = 0, rate = 0): Promise<readonly Row
   const plain = await wholeCycles(znodes, snapCount, rate)
   const flags = [
     ...flagsOf(znodes, snapCount),
-    '--rate',
-    String(rate),
+    ...rateFlags(rate),
     '--metric',
     'spike.height',
     '--pairs',
@@ -138,7 +139,7 @@ async function spikes(znodes = 0, snapCount = 0, rate = 0): Promise<readonly Row
 
 async function cycle(znodes = 0, snapCount = 0, rate = 0): Promise<readonly Row[]> {
   const { latencyUs } = await wholeCycles(znodes, snapCount, rate)
-  const result = bench([...flagsOf(znodes, snapCount), '--rate', String(rate)])
+  const result = bench([...flagsOf(znodes, snapCount), ...rateFlags(rate)])
   return (['p50', 'p99'] as const).map((name) => [
     `${name} over whole cycles in µs`,
     printedCost(result, `cycle.${name}`),
@@ -261,7 +262,7 @@ async function limit(cores = 0, ratePerSecond = 0): Promise<readonly Row[]> {
   const plain = await plainLimit(cores, ratePerSecond)
   const flags = [...flagsOf(0, 100_000), '--set', `cores=${cores}`]
   const full = bench([...flags, '--closed', '--in-flight', String(LOAD.inFlight), '--duration', '10s'])
-  const { phases } = bench([...flags, '--set', 'reads=0%', '--rate', String(ratePerSecond), '--duration', '15s'])
+  const { phases } = bench([...flags, '--set', 'reads=0%', ...rateFlags(ratePerSecond), '--duration', '15s'])
   return [
     ['ops/s', [fullLoadThroughput(full)], plain.map(({ opsPerSecond }) => opsPerSecond)],
     ...(['p50', 'p99'] as const).map((name): Row => [
@@ -326,8 +327,7 @@ async function timeUntil(isDone: () => Promise<boolean>, begin?: () => void): Pr
 
 function flagsOf(znodes: number, snapCount: number): readonly string[] {
   const servers = ['--engine', 'apache', '--zookeeper-home', home, '--heap', `${HEAP_MIB}MiB`]
-  // The generator in C sends at equal distances.
-  const load = ['--size', `${VALUE_BYTES}B`, '--sessions', String(LOAD.sessions), '--arrivals', 'constant']
+  const load = ['--size', `${VALUE_BYTES}B`, '--sessions', String(LOAD.sessions)]
   const tree = znodes === 0 ? [] : ['--tree', `${znodes}x${VALUE_BYTES}B`]
   return [...servers, '--set', `snapCount=${snapCount}`, ...load, ...tree, '--no-results']
 }
