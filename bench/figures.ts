@@ -16,7 +16,7 @@ import { median, sum } from 'simple-statistics'
 import { changeText, rounded } from '../src/base/text/numbers.ts'
 import { fullLoadThroughput } from '../src/harness/measure/calibration/throughput-claim.ts'
 import type { BenchResult } from '../src/harness/measure/result/bench-result.ts'
-import { costsOf } from '../src/harness/measure/result/metric.ts'
+import { costsOf, isWithheld } from '../src/harness/measure/result/metric.ts'
 import type { CompareResult } from '../src/tools/compare/compare-result.ts'
 import { benchRun, MAIN } from './bench-run.ts'
 import { writeTree } from './field/programs/service.ts'
@@ -267,7 +267,9 @@ async function limit(cores = 0, ratePerSecond = 0): Promise<readonly Row[]> {
     ['ops/s', [fullLoadThroughput(full)], plain.map(({ opsPerSecond }) => opsPerSecond)],
     ...(['p50', 'p99'] as const).map((name): Row => [
       `write ${name} in µs`,
-      phases.flatMap(({ latencyUs }) => latencyUs[name] ?? []),
+      phases.flatMap(({ latencyUs, latencyMarks }) =>
+        isWithheld(latencyMarks?.[name]) ? [] : (latencyUs[name] ?? []),
+      ),
       plain.map(({ latencyUs }) => latencyUs[name]),
     ]),
   ]

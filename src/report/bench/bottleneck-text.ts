@@ -28,7 +28,7 @@ const CAUSES: Readonly<Record<BottleneckCause, string>> = {
 }
 
 const MARKS: Readonly<Record<LatencyMark, string>> = {
-  'imitated-limit': 'an imitated CPU limit',
+  'cpu-limit': 'the CPU limit',
   'shared-cores': 'shared cores',
   'machine-pauses': 'pauses of the machine',
   'load-generator': 'the load generator',

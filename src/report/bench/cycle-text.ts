@@ -27,9 +27,9 @@ export function cycleParagraph(result: BenchResult): Document {
       : `The p99 is ${cycle.isEstimate ? 'an estimated ' : ''}${latencyText(value)} over a whole snapshot cycle.`,
     betweenP99Us === null ? '' : `Between snapshots, the p99 is ${latencyText(betweenP99Us)}.`,
     cycleText(cycle),
-    spikeText(cycle),
+    cycle.isEstimate && !hasNoticedSpikes(cycle) ? '' : spikeText(cycle),
     value === null && cycle.isEstimate
-      ? `For the p99 over whole cycles, add --duration ${Math.ceil((2 * intervalMs) / MINUTE_MS)}m.`
+      ? `For the height of a spike and the p99 over whole cycles, add --duration ${Math.ceil((2 * intervalMs) / MINUTE_MS)}m.`
       : '',
     sharedMachineText(plan, [cycle]),
   ]
@@ -46,14 +46,16 @@ export function cycleSentence(result: BenchResult): string {
   return value < 2 * (cycle.betweenP99Us ?? Infinity) ? '' : `. Snapshots raise the p99 to ${latencyText(value)}`
 }
 
-function cycleText({ intervalMs, snapshotMs }: SnapshotCycle): string {
-  return `Each server writes a snapshot every ${durationText(intervalMs, 2)}, which takes ${durationText(snapshotMs, 2)}.`
+/** A forced snapshot can take twice as long as a server's own, and delay requests several times as much. So neither is printed. */
+function cycleText({ intervalMs, snapshotMs, isEstimate }: SnapshotCycle): string {
+  const length = isEstimate ? '' : `, which takes ${durationText(snapshotMs, 2)}`
+  return `Each server writes a snapshot every ${durationText(intervalMs, 2)}${length}.`
 }
 
-export function spikeText({ spikes }: SnapshotCycle): string {
-  return spikes === undefined
-    ? ''
-    : `Snapshots cause a latency spike every ${durationText(spikes.everyMs, 2)}, and its slowest request takes ${latencyText(spikes.slowestUs)}.`
+export function spikeText({ spikes, isEstimate }: SnapshotCycle): string {
+  if (spikes === undefined) return ''
+  const height = isEstimate ? '' : `, and its slowest request takes ${latencyText(spikes.slowestUs)}`
+  return `Snapshots cause a latency spike every ${durationText(spikes.everyMs, 2)}${height}.`
 }
 
 /** Empty if the test servers had a tree, and for servers that were already running. */

@@ -6,7 +6,7 @@ import { mainOperationOf } from '../../plan/model/read-or-write.ts'
 import type { BenchResult, OperationResult, PhaseResult } from '../../harness/measure/result/bench-result.ts'
 import { right, table, type Document, paragraph } from '../document/document.ts'
 import { loadOf } from './load-words.ts'
-import { NEEDS_REAL_LIMIT, isWithheld } from '../../harness/measure/result/metric.ts'
+import { AT_CPU_LIMIT, isWithheld } from '../../harness/measure/result/metric.ts'
 
 interface ShownLatency {
   readonly us: number
@@ -88,7 +88,7 @@ export function latencyRows(result: BenchResult): readonly LatencyRow[] {
 export function latencyTable(result: BenchResult): Document {
   const { name = '', latencyMarks: marks } = leadingPhase(result) ?? {}
   const load = loadOf(name, result)
-  if (marks?.p50 === 'imitated-limit') return paragraph(`No latency ${load}: ${NEEDS_REAL_LIMIT}.`)
+  if (marks?.p50 === 'cpu-limit') return paragraph(`No latency ${load}: ${AT_CPU_LIMIT}.`)
   if (isWithheld(marks?.p50))
     return paragraph(
       `No latency ${load}: requests waited for the cores of this machine. Use a lower --rate, or --hosts.`,

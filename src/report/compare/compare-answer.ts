@@ -1,7 +1,7 @@
 /** The verdicts of a comparison in plain words. */
 import { changeText, counted, grouped, insteadOf, percent } from '../../base/text/numbers.ts'
 import { SUGGESTED_PAIRS_MAX } from '../../plan/profiles/comparison-defaults.ts'
-import { findCost, metricWords, SPIKE_RATE, isWithheld } from '../../harness/measure/result/metric.ts'
+import { findCost, metricWords, SPIKE_RATE } from '../../harness/measure/result/metric.ts'
 import { isUntested, isBlind } from '../../tools/compare/arm.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import { isOutOfReach, mostPairs } from '../../tools/compare/compare-length.ts'
@@ -28,6 +28,7 @@ import {
   ratioText,
   UNCLEAR,
   valueText,
+  isOnlyRelative,
 } from './compare-figures.ts'
 import { readCostSentences, apacheSentences } from './apache-text.ts'
 import { generatorSentence, openLossSentence, stallSentence } from './doubt-text.ts'
@@ -336,7 +337,7 @@ export function comparisonTiles(result: CompareResult, comparison: ArmComparison
         note: `${directionText(figure)}${figure.mark === undefined ? '' : `; * includes delays from ${marksText([figure.mark])}`}`,
         look: lookOf(figure),
         bars:
-          isThrottled(figure) || isWithheld(figure.mark)
+          isThrottled(figure) || isOnlyRelative(figure)
             ? sides(1, figure.ratio ?? 1, (each) => percent(each, 'whole'))
             : sides(baseline, value, (each) => valueText(each, unit) + (figure.mark === undefined ? '' : '*')),
       },

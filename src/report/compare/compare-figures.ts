@@ -18,6 +18,7 @@ import {
 } from '../../base/text/numbers.ts'
 import { metricText, isWithheld } from '../../harness/measure/result/metric.ts'
 import type { MetricUnit } from '../../harness/measure/result/bench-result.ts'
+import { SPIKE_HEIGHT } from '../../harness/measure/costs/cost-metrics.ts'
 
 /** A reader notices a larger gap between the change and the two medians. */
 const APART_SHARE = 0.05
@@ -62,7 +63,7 @@ export function isThrottled({ basis }: ComparedFigure): boolean {
 export function sideTexts(figure: ComparedFigure, isComplete = false): readonly [baseline: string, value: string] {
   const { baseline, value, ratio, unit, mark } = figure
   const star = mark === undefined ? '' : '*'
-  if (isThrottled(figure) || (isWithheld(mark) && !isComplete))
+  if (isThrottled(figure) || (isOnlyRelative(figure) && !isComplete))
     return [percent(1) + star, percent(ratio ?? 1, 'whole') + star]
   return [valueText(baseline, unit) + star, valueText(value, unit) + star]
 }
@@ -216,4 +217,9 @@ export function differenceValue({ value, from }: ArmValue, { unit }: ArmDifferen
   const shown = value === '' ? '(empty)' : (value ?? 'none')
   const measure = unit === null || value === null || !/^(ms|s|bytes|kB|KiB|ticks?|count)$/.test(unit) ? '' : ` ${unit}`
   return `${shown}${measure} (${from})`
+}
+
+/** Both sides have the same error, so their ratio says more than their values. */
+export function isOnlyRelative({ mark, metric }: ComparedFigure): boolean {
+  return isWithheld(mark) || metric === SPIKE_HEIGHT
 }

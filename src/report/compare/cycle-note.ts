@@ -29,9 +29,9 @@ export function cycleNote({ arms, trials, comparisons }: CompareResult): Documen
     const own = trials.flatMap(({ arm, cycle }) => (arm === label ? (cycle ?? []) : []))
     const timeOf = (field: 'intervalMs' | 'snapshotMs'): string =>
       durationText(median(own.map((cycle) => cycle[field])), 2)
-    return own.length === 0
-      ? []
-      : `With ${armName(arms, label)}, each server writes a snapshot every ${timeOf('intervalMs')}, which takes ${timeOf('snapshotMs')}.`
+    if (own.length === 0) return []
+    const length = own.some(({ isEstimate }) => isEstimate) ? '' : `, which takes ${timeOf('snapshotMs')}`
+    return `With ${armName(arms, label)}, each server writes a snapshot every ${timeOf('intervalMs')}${length}.`
   })
   const cyclesMs = 2 * Math.max(...measured.map(({ intervalMs }) => intervalMs))
   const hasWholeCycles = comparisons.some(({ figures }) => figures.some(({ metric }) => metric.startsWith('cycle.')))
@@ -55,7 +55,9 @@ export function spikeSentence({ arms, trials }: CompareResult, { arm }: ArmCompa
   const every = `one comes every ${insteadOf(after, before)}`
   if (figure.verdict === 'inconclusive') return `${name} has no clear effect on the latency spikes of snapshots`
   const heights = trials.flatMap((trial) =>
-    trial.arm === arm && trial.block > 0 ? (trial.cycle?.spikes?.slowestUs ?? []) : [],
+    trial.arm === arm && trial.block > 0 && trial.cycle?.isEstimate === false
+      ? (trial.cycle.spikes?.slowestUs ?? [])
+      : [],
   )
   const slowest = heights.length === 0 ? '' : `. Its slowest request takes ${latencyText(median(heights))}`
   return `${name} makes latency spikes ${figure.verdict === 'better' ? 'rarer' : 'more frequent'}: ${every}${slowest}`

@@ -182,7 +182,7 @@ test('says in two lines what the machine has done to the figures', () => {
 
 test.each([
   ['shared-cores', 'requests waited for the cores of this machine'],
-  ['imitated-limit', 'needs the right to create control groups'],
+  ['cpu-limit', 'the servers reached their CPU limit'],
 ] as const)('prints no latency that %s distorts, and says why', (mark, why) => {
   const text = summaryOf(resultWith([CAPACITY, { ...OPEN, latencyMarks: { p50: mark, p99: mark } }]))
   expect(text.replaceAll(/\s+/g, ' ')).toContain(why)
@@ -190,8 +190,8 @@ test.each([
   expect(text).not.toMatch(/\d ms/)
 })
 
-test('a latency under an imitated CPU limit passes no threshold', () => {
-  const use = { seconds: 1, machine: null, servers: [{ throttled: { limitCores: 0.2, share: 0.1, isImitated: true } }] }
+test('a latency at a CPU limit passes no threshold', () => {
+  const use = { seconds: 1, machine: null, servers: [{ throttled: { limitCores: 0.2, share: 0.1, isTested: true } }] }
   const marks = latencyMarks([{ ...OPEN, generators: [], use } as unknown as BootPhase])
   const verdictWith = (phase: typeof OPEN) => judge([parseThreshold('p50<1h')], resultWith([CAPACITY, phase]))[0]
   expect(verdictWith(OPEN)?.isKept).toBe(true)

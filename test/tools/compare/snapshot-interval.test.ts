@@ -6,9 +6,9 @@ import type { TrialRecord } from '../../../src/tools/compare/compare-result.ts'
 import { intervalEffect } from '../../../src/tools/compare/snapshot-interval.ts'
 
 /** The p99 between snapshots is 5 ms. */
-function trialsWith(slowestMs: readonly number[]): readonly TrialRecord[] {
+function trialsWith(slowestMs: readonly number[], isEstimate = false): readonly TrialRecord[] {
   return slowestMs.map((ms, at) => {
-    const cycle = { snapshots: 2, betweenP99Us: 5_000, spikes: { slowestUs: 1_000 * ms } }
+    const cycle = { isEstimate, snapshots: 2, betweenP99Us: 5_000, spikes: { slowestUs: 1_000 * ms } }
     return { arm: at % 2 === 0 ? 'A' : 'B', block: 1 + Math.floor(at / 2), cycle } as unknown as TrialRecord
   })
 }
@@ -68,5 +68,7 @@ test.each([
     expect(
       spikeSentence({ arms, trials: trialsWith([900, 400]) } as never, { arm: 'B' } as never, figure as never),
     ).toBe(sentence)
+    const forced = { arms, trials: trialsWith([900, 400], true) }
+    expect(spikeSentence(forced as never, { arm: 'B' } as never, figure as never)).not.toContain('400 ms')
   },
 )

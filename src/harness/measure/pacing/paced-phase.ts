@@ -97,11 +97,7 @@ export async function runPaced(phase: PoolPhase, run: PacedRun): Promise<PacedRe
         throttle &&
         servers.map(([id, { pid }]) => [
           id,
-          {
-            limitCores: quota.cores,
-            share: throttle.stoppedShare(pid),
-            ...(isLimit && !kernel && { isImitated: true }),
-          },
+          { limitCores: quota.cores, share: throttle.stoppedShare(pid), ...(isLimit && { isTested: true }) },
         ]),
     ),
   }

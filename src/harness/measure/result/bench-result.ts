@@ -68,8 +68,8 @@ export interface PhaseResult extends OperationResult {
   readonly write: OperationResult | null
 }
 
-/** The cause of a large part of a latency: the wait for a core of this machine, pauses of this machine, or the load generator. */
-export type LatencyMark = 'imitated-limit' | 'shared-cores' | 'machine-pauses' | 'load-generator'
+/** The cause of a large part of a latency: a CPU limit, the wait for a core of this machine, its pauses, or the load generator. */
+export type LatencyMark = 'cpu-limit' | 'shared-cores' | 'machine-pauses' | 'load-generator'
 
 /** Null: the latency is that of the configuration. */
 export interface LatencyMarks {

@@ -27,8 +27,8 @@ export function latencyMarks(runs: readonly BootPhase[]): LatencyMarks {
 }
 
 function markIn(phase: BootPhase, figure: keyof LatencyMarks): LatencyMark | null {
-  if (phase.use?.servers.some(({ throttled }) => throttled?.isImitated === true && throttled.share > 0))
-    return 'imitated-limit'
+  if (phase.use?.servers.some(({ throttled }) => throttled?.isTested === true && throttled.share > 0))
+    return 'cpu-limit'
   const latencyUs = phase.latencyUs[figure]
   if (latencyUs === null) return null
   const { machine = null, seconds = 0 } = phase.use ?? {}

@@ -44,8 +44,8 @@ const SCALED_WORDS = {
   extrapolated: 'extrapolated to the full state',
   'lower-bound': 'with a part of the state',
 } as const
-export const NEEDS_REAL_LIMIT =
-  'the servers reached their CPU limit, and a latency under a limit needs the right to create control groups, which root has'
+export const AT_CPU_LIMIT =
+  'the servers reached their CPU limit, and test servers then do not show your latency. Measure it on your own servers with --connect'
 const COST_NAMES = COSTS.map(({ name }) => name)
 /** Other names of subjects and figures, in lower case. */
 const OTHER_NAMES = new Map(
@@ -207,8 +207,8 @@ export function readMetric(metric: Metric, result: MeasuredPhases): MetricValue 
   const measured = phase === null ? null : subjectOf(subject, phase)
   if (phase === null || measured === null) return { value: null, phase: phase?.name ?? 'nothing' }
   if (figure === 'time') return { value: subject === 'all' ? (phase.timeMs ?? null) : null, phase: phase.name }
-  if (figure !== 'opsPerSecond' && phase.latencyMarks?.p50 === 'imitated-limit')
-    return { value: null, phase: phase.name, problem: NEEDS_REAL_LIMIT }
+  if (figure !== 'opsPerSecond' && phase.latencyMarks?.p50 === 'cpu-limit')
+    return { value: null, phase: phase.name, problem: AT_CPU_LIMIT }
   return { value: figure === 'opsPerSecond' ? measured.opsPerSecond : measured.latencyUs[figure], phase: phase.name }
 }
 
@@ -278,5 +278,5 @@ function errorsOf(subject: MetricSubject, { phases }: MeasuredPhases): number | 
 
 /** Such a latency can be several times that of plain servers, so no answer prints it. */
 export function isWithheld(mark: LatencyMark | null | undefined): boolean {
-  return mark === 'imitated-limit' || mark === 'shared-cores'
+  return mark === 'cpu-limit' || mark === 'shared-cores'
 }

@@ -47,8 +47,8 @@ export interface ServerPhaseUse {
   readonly throttled?: {
     readonly limitCores: number
     readonly share: number
-    /** zktune has paused the process, because the system allows no real limit. */
-    readonly isImitated?: true
+    /** zktune has given a test server the limit of the user's servers. */
+    readonly isTested?: true
   }
 }
 

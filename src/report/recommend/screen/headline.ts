@@ -1,6 +1,6 @@
 /** The verdict of a recommendation. */
 import { listed } from '../../../base/kernel/list-text.ts'
-import { counted, insteadOf, latencyText } from '../../../base/text/numbers.ts'
+import { counted, insteadOf } from '../../../base/text/numbers.ts'
 import { hasStatedLoad } from '../../../plan/model/plan-traits.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import { hasNoticedSpikes, USED_CAPACITY } from '../../../harness/measure/result/metric.ts'
@@ -143,7 +143,7 @@ function spikesText(recommendation: Recommendation): string {
   const isRarer = advisedOutlook(recommendation).changes.some(({ key }) => INTERVAL_KEYS.includes(key))
   if (headlineGain(recommendation)?.metric === SPIKES.metric)
     return isRarer && cycle?.spikes
-      ? `Fewer snapshots make the spikes rarer, not smaller: today one comes every ${durationText(cycle.spikes.everyMs, 2)}, and its slowest request takes ${latencyText(cycle.spikes.slowestUs)}`
+      ? `Fewer snapshots make the spikes rarer, not smaller: today one comes every ${durationText(cycle.spikes.everyMs, 2)}`
       : ''
   return cycle !== undefined && hasNoticedSpikes(cycle) ? spikeText(cycle).slice(0, -1) : ''
 }

@@ -12,7 +12,7 @@ import { largeRequestCause, tooLongCause } from '../../../harness/measure/result
 /** An overload can cause these errors. All others are a decision of a server. */
 const OF_OVERLOAD: readonly string[] = ['UNANSWERED', 'UNSENT', 'CONNECTIONLOSS', 'SESSIONEXPIRED', 'OPERATIONTIMEOUT']
 const MARKS: Readonly<Record<LatencyMark, string>> = {
-  'imitated-limit': 'zktune could only imitate the CPU limit',
+  'cpu-limit': 'the servers reach their CPU limit',
   'shared-cores': 'the requests wait for the cores that servers and clients share',
   'machine-pauses': 'the whole machine pauses at times',
   'load-generator': 'the load generator sends requests late',

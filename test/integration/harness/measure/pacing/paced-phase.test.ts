@@ -80,6 +80,5 @@ test.runIf(has('CPU groups'))('the kernel applies a CPU limit, and its group is 
   const { pid, done } = paced({}, onLoad, 0.1)
   const throttled = (await done).throttled.get(1)
   expect(throttled?.share).toBeGreaterThan(0.8)
-  expect(throttled).not.toHaveProperty('isImitated')
   expect([groupOf(pid), existsSync(group)]).toEqual([groupOf(process.pid), false])
 })
