@@ -16,9 +16,8 @@ import {
   rateText,
   TOO_FEW_PAIRS,
 } from '../../base/text/numbers.ts'
-import { metricText, isWithheld } from '../../harness/measure/result/metric.ts'
+import { metricText, isWithheld, SPIKE_HEIGHT } from '../../harness/measure/result/metric.ts'
 import type { MetricUnit } from '../../harness/measure/result/bench-result.ts'
-import { SPIKE_HEIGHT } from '../../harness/measure/costs/cost-metrics.ts'
 
 /** A reader notices a larger gap between the change and the two medians. */
 const APART_SHARE = 0.05

@@ -24,7 +24,7 @@ const COSTS: Readonly<Record<string, { readonly higher: string; readonly lower?:
   [LOG_VOLUME_KEY]: DISK,
   [FILES_KEY]: { higher: 'A higher limit costs nothing.' },
   [FILE_LIMIT_KEY]: { higher: 'Each log file is larger.' },
-  initLimit: { higher: 'A copy that hangs is noticed later.' },
+  initLimit: { higher: 'A follower that hangs as it joins is noticed later.' },
 }
 
 /** One sentence for these lines; empty if zktune knows neither a cost nor an effect. */

@@ -2,14 +2,15 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
-import { zktuneInFull as zktune } from '../zktune.ts'
+import { zktune as onOneScreen, zktuneInFull as zktune } from '../zktune.ts'
 import { adviceFor, PLAIN } from './quick-advice.ts'
 
+const PLAIN_START = ['tickTime=2000', 'dataDir=/srv/zk', 'clientPort=2181']
 const members = (count: number, host: string): string[] =>
   Array.from({ length: count }, (_, at) => `server.${at + 1}=${host.replace('N', String(at))}:2888:3888`)
 
 async function pageFor(name: string, lines: readonly string[]): Promise<string> {
-  const folder = folderWith({ [name]: ['tickTime=2000', 'dataDir=/srv/zk', 'clientPort=2181', ...lines] })
+  const folder = folderWith({ [name]: [...PLAIN_START, ...lines] })
   await zktune('recommend', join(folder, name), '--quick', '--output', join(folder, 'out'))
   return readFileSync(join(folder, 'out/RECOMMENDATION.md'), 'utf8')
 }
@@ -30,6 +31,17 @@ test.each([1, 5])('counts %i server lines of a template, and asks about the purg
 
 const ENSEMBLE = ['initLimit=10', 'syncLimit=5', ...members(3, 'zkN.invalid')]
 const PURGE = 'autopurge.purgeInterval=24'
+
+test.each([
+  ['snapCount=10000', true],
+  ['snapCount=100000', false],
+])('says whether a waiting change replaces a written one, with %s', async (line, isReplaced) => {
+  const folder = folderWith({ 'zoo.cfg': [...PLAIN_START, ...ENSEMBLE, 'autopurge.purgeInterval=1', line] })
+  const facts = '--quick --tree 400000x1KiB --average-writes 800 --volume 20GiB --heap 1GiB'.split(' ')
+  const { stdout } = await onOneScreen('recommend', join(folder, 'zoo.cfg'), ...facts, '--output', join(folder, 'out'))
+  expect(stdout).toContain('Not written without --accept')
+  expect(stdout.includes('That would replace the recommended change of snapCount.')).toBe(isReplaced)
+})
 
 test.each([
   [[], 'Turn on autopurge in zoo.cfg: old snapshots will fill the disk', '## Changes'],

@@ -190,6 +190,14 @@ test.each([
   expect(text).not.toMatch(/\d ms/)
 })
 
+test('the next command halves a rate whose latency is withheld', () => {
+  const plan = { ...RESULT.plan, workload: { ...RESULT.plan.workload, ratePerSecond: 3_000 } }
+  const load = { kind: 'open', ratePerSecond: 3_000, arrivals: 'poisson' } as const
+  const nextAfter = (phase: typeof OPEN) => nextCommand(resultWith([phase], { plan: { ...plan, load } }))
+  expect(nextAfter({ ...OPEN, latencyMarks: { p50: 'shared-cores', p99: 'shared-cores' } })).toContain('--rate 1500')
+  expect(nextAfter(OPEN)).not.toContain('--rate 1500')
+})
+
 test('a latency at a CPU limit passes no threshold', () => {
   const use = { seconds: 1, machine: null, servers: [{ throttled: { limitCores: 0.2, share: 0.1, isTested: true } }] }
   const marks = latencyMarks([{ ...OPEN, generators: [], use } as unknown as BootPhase])

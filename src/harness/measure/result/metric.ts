@@ -33,6 +33,7 @@ export {
   CYCLE_TAIL,
   hasNoticedSpikes,
   measuredCost,
+  SPIKE_HEIGHT,
   SPIKE_RATE,
 } from '../costs/cost-metrics.ts'
 export type { CostName, CostResult, Metric, MetricUnit }

@@ -19,7 +19,7 @@ import { lineOf } from './edit-item.ts'
 import { headlineSentences } from './headline.ts'
 import { remedyList } from './remedies.ts'
 import { screenOf, sizesOf, type ScreenParts } from './screen.ts'
-import { WAITING_TITLE, waitingEffects, waitingProposals } from './waiting-changes.ts'
+import { WAITING_TITLE, waitingEffects, waitingProposals, replacedNote } from './waiting-changes.ts'
 
 interface ShortParts extends ScreenParts {
   /** The written file, and the one next step. */
@@ -104,10 +104,9 @@ function screenWith(recommendation: Recommendation, { changed, step, page }: Sho
     'Recommended',
     written.map(({ proposal, lines }) => changeItem(proposal, lines, lines.some(isByHand))),
   )
-  const waitingList = changeList(
-    WAITING_TITLE,
-    waiting.slice(0, detail.waiting).map((proposal) => changeItem(proposal, proposal.fixes, false)),
-  )
+  const shown = waiting.slice(0, detail.waiting)
+  const items = shown.map((proposal) => changeItem(proposal, proposal.fixes, false))
+  const waitingList = [changeList(WAITING_TITLE, items), indented(2, replacedNote(recommendation, shown))]
   // A setting that saves hardware comes before the hardware.
   const isShort = awaitedShortages(sizing).length > 0
   return [

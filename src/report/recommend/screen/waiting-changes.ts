@@ -4,7 +4,7 @@ import { awaitingConsent, type DecidedProposal } from '../../../tools/recommend/
 import { isMeasured, type Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import type { AwaitedCures, Shortage } from '../../../advice/judgement/sizes/shortages.ts'
 import { sizeName, sizeValue } from '../../../advice/judgement/sizes/size-text.ts'
-import { list, paragraph, type Document } from '../../document/document.ts'
+import { list, paragraph, type Document, group } from '../../document/document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
 import { awaitedShortages, isVerified, usedText } from '../../../advice/judgement/sizes/shortages.ts'
 import { SERVER_GROUPS } from '../source-labels.ts'
@@ -38,10 +38,17 @@ export function waitingList(
 ): Document {
   const { remedies = [], targets = [] } = recommendation
   const others = [...elsewhere, ...[...remedies, ...targets].map(({ name }) => name)]
-  const items = waitingProposals(recommendation)
-    .filter(({ name }) => !others.includes(name))
-    .map((proposal) => editItem(proposal, changed, { label: 'lines' }))
-  return list(items, 2)
+  const waiting = waitingProposals(recommendation).filter(({ name }) => !others.includes(name))
+  const items = waiting.map((proposal) => editItem(proposal, changed, { label: 'lines' }))
+  return group(list(items, 2), replacedNote(recommendation, waiting))
+}
+
+/** Empty unless a waiting change gives another value to a setting that the written files change too. */
+export function replacedNote(recommendation: Recommendation, waiting: readonly DecidedProposal[]): Document {
+  const replaced = shownOutlook(recommendation).changes.find(({ key, to }) =>
+    waiting.some(({ fixes }) => fixes.some((fix) => fix.key === key && fix.to !== to)),
+  )
+  return paragraph(replaced ? `That would replace the recommended change of ${sizeName(replaced.key)}.` : '')
 }
 
 /** The sizes and figures that differ from those of the written files. */

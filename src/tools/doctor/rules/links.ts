@@ -7,6 +7,7 @@ import { DELETE_ZNODES } from './data-steps.ts'
 const withTick = (key: string): string => `{${key}=ticks}, which is {wanted}, on every server.`
 const withoutTick = (key: string): string =>
   `${key} so that ${key} × tickTime is at least {wanted} ({ticks} with tickTime={tickMs}) on every server.`
+const LATER = 'A follower that hangs as it joins is then noticed later.'
 const STALLED =
   'was paused, its disk stalled, or the network between the servers failed. These inputs do not show which.'
 
@@ -35,7 +36,7 @@ export const LINK_RULES: readonly Rule[] = [
     cause:
       'A joining follower must receive, load and write the data within initLimit × tickTime. The data is too large for this limit, or the leader, a disk or the network is too slow.',
     fix: [
-      { isTickKnown: `Set ${withTick('initLimit')}`, else: `Set ${withoutTick('initLimit')}` },
+      { isTickKnown: `Set ${withTick('initLimit')} ${LATER}`, else: `Set ${withoutTick('initLimit')} ${LATER}` },
       'If the data is small, measure the disks with zktune disk FOLDER, and look for pauses of the leader and for packet loss between the servers.',
       `Each election takes longer with more data. ${DELETE_ZNODES}`,
     ],
