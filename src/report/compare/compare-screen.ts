@@ -103,6 +103,9 @@ function itemsOf(result: CompareResult, leading: ArmComparison): Record<'require
   }
 }
 
+/** These differ by a factor of two from one snapshot of the same tree to the next. */
+const OF_ONE_SNAPSHOT: readonly string[] = ['snapshot.duration', 'snapshot.latency']
+
 /** The costs of the trials after the pairs, the largest change first. */
 function changedCosts({ costs: [first, ...others] = [] }: CompareResult): readonly string[] {
   const changeOf = (metric: string, before: number | null): number => {
@@ -112,6 +115,7 @@ function changedCosts({ costs: [first, ...others] = [] }: CompareResult): readon
     return values.every((after) => after === before) ? 0 : Math.max(...distances)
   }
   return (first?.costs ?? [])
+    .filter(({ metric }) => !OF_ONE_SNAPSHOT.includes(metric))
     .toSorted((one, other) => changeOf(other.metric, other.value) - changeOf(one.metric, one.value))
     .map(({ metric }) => metric)
 }
