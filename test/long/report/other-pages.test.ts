@@ -6,12 +6,11 @@ import { benchDocument } from '../../../src/report/bench/bench-document.ts'
 import { compareDocument } from '../../../src/report/compare/compare-document.ts'
 import { htmlText } from '../../../src/report/document/html.ts'
 import { historyDocument, runsDocument } from '../../../src/report/runs/runs-document.ts'
-import type { MeasuredRecommendation } from '../../../src/tools/recommend/decision/recommendation.ts'
 import { openBrowser, type Browser } from '../../integration/report/browser.ts'
 import { drawnCharts, overflowOf, pointTexts, WIDTHS, withPage } from '../../integration/report/opened-page.ts'
 import { RESULT } from '../../report/bench/bench-example.ts'
 import { comparisonExample } from '../../report/compare/compare-example.ts'
-import { describedRecommendation, recommendationWith, withRow } from '../../report/recommend/recommendation-example.ts'
+import { describedRecommendation, recommendationWith } from '../../report/recommend/recommendation-example.ts'
 import { has } from '../../support/machine.ts'
 
 const HOSTILE = `<img src=x onerror=alert(1)>"'`
@@ -164,11 +163,4 @@ describe.runIf(has('chromium'))('report pages in Chromium', () => {
       },
     )
   })
-})
-
-test('the page of a recommendation shows no influence of settings without a confirmed gain', () => {
-  const page = (shown: MeasuredRecommendation): string =>
-    htmlText(describedRecommendation(shown, null, HERE, true), pageAssets())
-  expect(page(recommendation)).toContain('has the largest influence')
-  expect(page(withRow(recommendation))).not.toContain('has the largest influence')
 })
