@@ -86,7 +86,7 @@ function noteMissingUsers({ saslUsers, peerSasl, security }: ServerSettings, onN
   onNote(`${loginFile.value} has no section "${section}", so clients cannot log in with SASL`)
 }
 
-/** Watches each set of stores whose changes apply without a restart. @returns the ends of these watches */
+/** Reloads the TLS key and trust stores when their files change. @returns what stops each watch */
 function reloadOnChange(
   { secureClient, tls, peerTls, peers }: ServerSettings,
   server: ZooServer,

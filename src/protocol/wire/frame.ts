@@ -13,7 +13,7 @@ export function endFrame(out: ByteWriter, offset: number): void {
   out.patchInt32(offset, out.size - offset - FRAME_HEADER_SIZE_BYTES)
 }
 
-/** One frame in a buffer of its own, for rare requests. */
+/** Allocates a new buffer for the frame, so use it only for rare requests. */
 export function frameOf(...parts: readonly ((out: ByteWriter) => unknown)[]): Buffer {
   const out = new ByteWriter(256)
   const offset = beginFrame(out)
