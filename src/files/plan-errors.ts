@@ -1,18 +1,19 @@
 /** The errors of lint that concern a plan, as sentences. See `WrittenPlan`. */
 import type { Deployment } from '../config/deployment/deployment.ts'
-import { addedFindings, keptFindings, type LintedSide } from '../advice/lint/added-findings.ts'
+import { addedFindings, keptErrors, type LintedSide } from '../advice/lint/added-findings.ts'
 import { judge } from '../advice/judgement/judge.ts'
 import { stopsServer } from '../advice/lint/harm.ts'
 import type { ChangePlan } from '../advice/rollout/change-plan.ts'
 import type { Deployments } from './installed-names.ts'
 import { leadsToEarlierStage } from './stage-folder.ts'
+import { ONLY_ERRORS } from '../advice/lint/lint.ts'
 
 export function planErrorsOf(plan: ChangePlan, deployments: Deployments): readonly string[] {
   return [...obstaclesOf(plan, deployments), ...addedErrorsOf(plan, deployments)]
 }
 
 export function addedErrorsOf(plan: ChangePlan, { before, after }: Deployments): readonly string[] {
-  const errors = addedFindings(...sidesOf(plan, withoutMachine(before), withoutMachine(after)))
+  const errors = addedFindings(...sidesOf(plan, withoutMachine(before), withoutMachine(after)), ONLY_ERRORS)
     .filter(({ severity }) => severity === 'error')
     .map(
       ({ message, rule, effect, mend }) => `The new files add an error: ${message} (${rule}). ${effect} Fix: ${mend}`,
@@ -39,9 +40,9 @@ export function obstaclesOf(
   if (plan.kind !== 'stages' || plan.stages.length === 0 || leadsToEarlierStage(before.name, after.name)) return []
   // This machine need not be a server. But only a server has a link between the two data folders.
   const linked = after.servers.some(({ host }) => host)
-    ? keptFindings(...sidesOf(plan, before, after)).filter(({ rule }) => rule === 'one-folder-two-paths')
+    ? keptErrors(...sidesOf(plan, before, after)).filter(({ rule }) => rule === 'one-folder-two-paths')
     : []
-  const errors = [...linked, ...keptFindings(...sidesOf(plan, withoutMachine(before), withoutMachine(after)))]
+  const errors = [...linked, ...keptErrors(...sidesOf(plan, withoutMachine(before), withoutMachine(after)))]
     .filter((finding) => stopsServer(finding) && !byHand.includes(finding.key ?? ''))
     .map(({ message, rule, mend }) => `A stopped server would not start again: ${message} (${rule}). Fix: ${mend}`)
   return [...new Set(errors)]

@@ -3,7 +3,7 @@ import type { Deployment } from '../../config/deployment/deployment.ts'
 import { ensemblesOf } from './ensembles.ts'
 import { rulesInComments } from './ignore-comments.ts'
 import type { LintFinding } from './lint-rule.ts'
-import { lintConclusions, RELEASE_DEFAULT, withoutMachine } from './lint.ts'
+import { lintConclusions, ONLY_ERRORS, RELEASE_DEFAULT, withoutMachine, type LintScope } from './lint.ts'
 
 export interface LintedSide {
   readonly deployment: Deployment
@@ -12,10 +12,11 @@ export interface LintedSide {
 }
 
 /** The findings that only the new deployment has, and that no comment in it ignores. */
-export function addedFindings(before: LintedSide, after: LintedSide): readonly LintFinding[] {
-  const old = [...findingsOf(before)]
+export function addedFindings(before: LintedSide, after: LintedSide, scope?: LintScope): readonly LintFinding[] {
+  const found = findingsOf(after, scope)
+  const old = found.length === 0 ? [] : [...findingsOf(before, scope)]
   const ignored = rulesInComments(after.deployment)
-  return findingsOf(after).filter(({ rule, key, severity }) => {
+  return found.filter(({ rule, key, severity }) => {
     const same = old.findIndex((each) => each.rule === rule && each.key === key && each.severity === severity)
     // A further container repeats the findings of the others.
     if (same >= 0 && after.deployment.servers.length <= before.deployment.servers.length) old.splice(same, 1)
@@ -23,11 +24,12 @@ export function addedFindings(before: LintedSide, after: LintedSide): readonly L
   })
 }
 
-/** The findings that both deployments have, and that no comment in the new one ignores. */
-export function keptFindings(before: LintedSide, after: LintedSide): readonly LintFinding[] {
-  const old = findingsOf(before)
+/** The errors of the new deployment that the old one has with any severity, and that no comment in the new one ignores. */
+export function keptErrors(before: LintedSide, after: LintedSide): readonly LintFinding[] {
+  const errors = findingsOf(after, ONLY_ERRORS).filter(({ severity }) => severity === 'error')
+  const old = errors.length === 0 ? [] : findingsOf(before)
   const ignored = rulesInComments(after.deployment)
-  return findingsOf(after).filter(
+  return errors.filter(
     ({ rule, key }) => !ignored.includes(rule) && old.some((each) => each.rule === rule && each.key === key),
   )
 }
@@ -48,9 +50,9 @@ export function onAnyMachine(deployment: Deployment): Deployment {
   return { ...deployment, servers: deployment.servers.map(withoutMachine) }
 }
 
-function findingsOf({ deployment: { servers }, release: given }: LintedSide): readonly LintFinding[] {
-  const release = servers.find((server) => server.release !== undefined)?.release ?? given ?? RELEASE_DEFAULT
-  return ensemblesOf(servers, release).flatMap(
-    (ensemble, index, all) => lintConclusions(ensemble, release, all.slice(0, index).flat()).findings,
+function findingsOf({ deployment, release: given }: LintedSide, scope?: LintScope): readonly LintFinding[] {
+  const release = deployment.servers.find((each) => each.release !== undefined)?.release ?? given ?? RELEASE_DEFAULT
+  return ensemblesOf(deployment.servers, release).flatMap(
+    (ensemble, index, all) => lintConclusions(ensemble, release, all.slice(0, index).flat(), scope).findings,
   )
 }

@@ -37,6 +37,11 @@ export const RELEASE_DEFAULT: Release = RELEASE_ASSUMED
 
 type Rule = RuleText & { readonly id: keyof Checks }
 
+/** Selects the findings to report, because planning their fixes takes most of the time. Errors hide others, so they always count. */
+export type LintScope = (rule: RuleText, site: Site) => boolean
+
+export const ONLY_ERRORS: LintScope = () => false
+
 const CHECKS: Checks = {
   ...TEXT_CHECKS,
   ...VALUE_CHECKS,
@@ -85,10 +90,17 @@ export function lintConclusions(
   servers: readonly DeployedServer[],
   release: Release,
   neighbours: readonly DeployedServer[] = [],
+  scope?: LintScope,
 ): Conclusions {
-  const { findings, unchecked } = conclusionsIn(servers, release, neighbours)
+  const conclusionsIn = (all: readonly DeployedServer[]): Conclusions => {
+    const examination = new Examination(all, release, neighbours)
+    // The error of an advice, such as skipACL=yes, is a valid value with consequences.
+    return examination.conclude(lintRuns(examination, release, scope), ({ enforcement }) => enforcement !== 'advice')
+  }
+  const { findings: found, unchecked } = conclusionsIn(servers)
+  const findings = inOrder(found, servers)
   if (!servers.some(isOnThisMachine)) return { findings, unchecked }
-  const anywhere = new Set(conclusionsIn(servers.map(withoutMachine), release, neighbours).findings.map(identityOf))
+  const anywhere = new Set(conclusionsIn(servers.map(withoutMachine)).findings.map(identityOf))
   const marked = findings.map((finding) =>
     anywhere.has(identityOf(finding)) ? finding : { ...finding, message: `${finding.message} (on this machine)` },
   )
@@ -117,18 +129,6 @@ function identityOf({ file, rule, message }: LintFinding): string {
   return `${file} ${rule} ${message}`
 }
 
-function conclusionsIn(
-  servers: readonly DeployedServer[],
-  release: Release,
-  neighbours: readonly DeployedServer[],
-): Conclusions {
-  const examination = new Examination(servers, release, neighbours)
-  // The error of an advice, such as skipACL=yes, is a valid value with consequences.
-  const runs = lintRuns(examination, release)
-  const { findings, unchecked } = examination.conclude(runs, ({ enforcement }) => enforcement !== 'advice')
-  return { findings: inOrder(findings, servers), unchecked }
-}
-
 /** False if `lint` reports no error of these rules. Much cheaper, because it plans no fixes for the others. */
 export function mayHaveError(server: DeployedServer, isWanted: (rule: RuleText) => boolean): boolean {
   const examination = new Examination([server], RELEASE_DEFAULT)
@@ -137,29 +137,33 @@ export function mayHaveError(server: DeployedServer, isWanted: (rule: RuleText) 
 }
 
 /** Every rule of the release, for each server and for all together. */
-export function lintRuns(examination: Examination, release: Release): readonly Run[] {
+export function lintRuns(examination: Examination, release: Release, scope?: LintScope): readonly Run[] {
   return (RULE_TEXTS as readonly Rule[])
     .filter((rule) => isWithin(release, rule.releases))
     .flatMap((rule) => [
-      ...examination.views.map((view) => ({ rule, findings: () => ofServer(rule, view) })),
-      { rule, findings: () => ofEnsemble(rule, examination) },
+      ...examination.views.map((view) => ({ rule, findings: () => ofServer(rule, view, scope) })),
+      { rule, findings: () => ofEnsemble(rule, examination, scope) },
     ])
 }
 
 const ALL_CHECKS = Object.values(CHECKS)
 
-function* ofServer(rule: Rule, view: ServerView): Found {
+function* ofServer(rule: Rule, view: ServerView, scope?: LintScope): Found {
   const check = CHECKS[rule.id]
   if (check === undefined) return
   // An advice is about a value that Apache has understood.
   for (const site of rule.enforcement === 'advice' ? check(view) : withCommentFixes(check, view))
-    if (!isUnknownSetting(rule, site, view))
+    if (isInScope(rule, site, scope) && !isUnknownSetting(rule, site, view))
       yield [view, findingOf(rule, withIntendedValues(site, rule, ALL_CHECKS, view), view)]
 }
 
-function* ofEnsemble(rule: Rule, { views, neighbours }: Examination): Found {
+function* ofEnsemble(rule: Rule, { views, neighbours }: Examination, scope?: LintScope): Found {
   for (const { server, site } of JOINT_CHECKS[rule.id]?.(views, neighbours) ?? [])
-    yield [server, findingOf(rule, site, server)]
+    if (isInScope(rule, site, scope)) yield [server, findingOf(rule, site, server)]
+}
+
+function isInScope(rule: Rule, site: Site, scope?: LintScope): boolean {
+  return (site.severity ?? rule.severity) === 'error' || scope?.(rule, site) !== false
 }
 
 /** A release ignores settings of later ones, so their values do no harm; `key-newer-than-release` reports them. */

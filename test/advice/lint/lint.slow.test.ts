@@ -4,7 +4,7 @@ import { instructionText } from '../../../src/config/catalogue/instruction.ts'
 import type { FolderFacts, HostFacts } from '../../../src/config/deployment/host-facts.ts'
 import { readJvmOptions } from '../../../src/config/deployment/jvm-options.ts'
 import { ALL_KNOWN } from '../../../src/config/catalogue/knowledge.ts'
-import { checkedRules, lint } from '../../../src/advice/lint/lint.ts'
+import { checkedRules, lint, lintConclusions, RELEASE_DEFAULT, ONLY_ERRORS } from '../../../src/advice/lint/lint.ts'
 import { RULE_TEXTS } from '../../../src/advice/lint/rule-texts.ts'
 import type { DeployedServer } from '../../../src/config/deployment/deployment.ts'
 import { parseRelease } from '../../../src/config/catalogue/release.ts'
@@ -52,6 +52,15 @@ test('reports nothing for a good configuration, standalone or in an ensemble', (
 
 test('every rule has a check, except the one for a missing file, which every command refuses', () => {
   expect(RULE_TEXTS.map(({ id }) => id).filter((id) => !checkedRules().has(id))).toEqual(['config-file-missing'])
+})
+
+test('a scope leaves out other findings, but no error', () => {
+  const text = new Secret([...CLEAN_STANDALONE, 'tickTime=2s', 'forceSync=no', 'maxClientCnxn=3'].join('\n'))
+  const servers = [{ file: 'zoo.cfg', knowledge: ALL_KNOWN, text }]
+  const all = lintConclusions(servers, RELEASE_DEFAULT).findings
+  const errors = all.filter(({ severity }) => severity === 'error')
+  expect([errors.length > 0, errors.length < all.length]).toEqual([true, true])
+  expect(lintConclusions(servers, RELEASE_DEFAULT, [], ONLY_ERRORS).findings).toEqual(errors)
 })
 
 test('rule ids are unique, and every text ends with a full stop', () => {

@@ -38,7 +38,7 @@ export function fixedStart(server: DeployedServer, release: Release, ignored: re
   const text = server.text.reveal()
   const { knowledge } = server
   const findingsOf = (lines: string): readonly TypedFinding[] =>
-    lintConclusions([{ file: server.file, text: new Secret(lines), knowledge }], release).findings
+    lintConclusions([{ file: server.file, text: new Secret(lines), knowledge }], release, [], (_, { fix }) => fix !== undefined).findings
   const fixOf = (finding: TypedFinding): LineEdit | null => {
     const { fix } = finding
     return fix === null || ignored.includes(finding.rule) || activatesValue(finding) || !isClear(finding, view)
@@ -96,7 +96,7 @@ export function repairedStart(server: DeployedServer, release: Release, ignored:
   for (let round = 0; round < REPAIRS_MAX; round++) {
     const current = { ...server, text: new Secret(text) }
     const view = new ServerView(current, release)
-    const { findings } = lintConclusions([current], release)
+    const { findings } = lintConclusions([current], release, [], ({ id }) => REPAIRS.has(id))
     const finding = findings.find(
       (each) =>
         REPAIRS.has(each.rule) &&
