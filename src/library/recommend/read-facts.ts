@@ -9,11 +9,9 @@ import { type Production, UNKNOWN_PRODUCTION } from '../../config/production/pro
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { isWorthTelling, releaseNotice, type ReleaseNotice } from '../../advice/releases/release-notice.ts'
 import type { Inspection } from '../../report/config/inspect-document.ts'
-import { diagnose } from '../../tools/doctor/diagnose.ts'
 import type { Incident } from '../../tools/doctor/diagnosis.ts'
 import { explainedLatency } from '../../tools/doctor/explained-latency.ts'
 import { withSavedPodFacts } from '../../tools/inputs/cluster-facts.ts'
-import { withReports } from '../../tools/inputs/data-files.ts'
 import { clientFacts } from '../../tools/production/clients/client-facts.ts'
 import { withLoadSources } from '../../tools/production/clients/load-sources.ts'
 import { positionOnSize, whyNotForAll } from '../../tools/recommend/decision/fact-proposals.ts'
@@ -27,7 +25,7 @@ import type { RecommendFacts, RunningEnsemble } from '../../tools/recommend/fact
 import { type Sizing, sizingOf } from '../../advice/judgement/sizes/sizing.ts'
 import type { Caller } from '../call/caller.ts'
 import type { RecommendFlags } from '../call/options.ts'
-import { inspectedOf } from '../config/inspected.ts'
+import type { inspectedOf } from '../config/inspected.ts'
 import { findingsIn, findingsInAssumed } from '../config/lint-findings.ts'
 import { releaseNotices } from '../config/release-notices.ts'
 import { installedFor } from '../plan/plan-source.ts'
@@ -43,7 +41,7 @@ import { profilePlanOf, splitProfiles } from './profile-plan.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 import { lineOf } from './recommendation-folder.ts'
 import { withFirstLogDir } from './search-space-flags.ts'
-import { keptRelease } from './search-task.ts'
+import { keptRelease } from './saved-search.ts'
 import { securityTargets } from './security-targets.ts'
 import { statedSizes } from './stated-sizes.ts'
 import { readPlan } from '../plan/planner.ts'
@@ -71,10 +69,12 @@ export async function readFacts(request: RecommendRequest, caller: Caller): Prom
   const production =
     method === 'quick' && flags.workload !== undefined ? withWorkloadFacts(observed, flags.workload, caller) : observed
   const incidents = await incidentsIn(read, files, caller)
+  const inspected =
+    method === 'remote' && read?.servers ? (await import('../config/inspected.ts')).inspectedOf(read.servers) : null
   for (const name of method === 'quick' ? splitProfiles(flags).hardware : [])
     caller.progress.note(`--quick uses only the cores of profile ${name}. State the memory of a server with --memory.`)
   return await interruptibly(
-    () => factsOf(request, { files, stated, production, read, incidents, ignored }),
+    () => factsOf(request, { files, stated, production, read, incidents, inspected, ignored }),
     caller.signal,
   )
 }
@@ -85,16 +85,16 @@ interface ReadInputs extends ObservedProduction {
   readonly files: Deployment | null
   readonly stated?: StatedSizes
   readonly incidents: readonly Incident[]
+  readonly inspected?: ReturnType<typeof inspectedOf> | null
   /** The rules of `--ignore`. */
   readonly ignored?: readonly string[]
 }
 
 export function factsOf(
   request: Asked,
-  { files, stated, production, read, incidents, ignored: typed = [] }: ReadInputs,
+  { files, stated, production, read, incidents, inspected = null, ignored: typed = [] }: ReadInputs,
 ): RecommendFacts {
   const { method, flags, resumed } = request
-  const inspected = method === 'remote' && read?.servers ? inspectedOf(read.servers) : null
   const deployment = files ?? inspected?.deployment ?? null
   const [first = null] = deployment?.servers ?? []
   const { release, version } = releaseOfFiles(request, production, first)
@@ -202,6 +202,8 @@ async function incidentsIn(
   { signal }: Caller,
 ): Promise<readonly Incident[]> {
   if (read === null) return []
+  const { withReports } = await import('../../tools/inputs/data-files.ts')
+  const { diagnose } = await import('../../tools/doctor/diagnose.ts')
   const deployments = files === null ? read.inputs.deployments : [files]
   const server = deployments[0]?.servers[0] ?? null
   const release = releaseOfVersion(read.production.release?.value ?? null)

@@ -9,6 +9,7 @@ import { isCutByBudget, readRecord, recordJson, recordsIn } from '../../tools/re
 import { checkEntries } from './journal-shapes.ts'
 import type { Session } from './recommend-session.ts'
 import { upgradeJournal } from './upgrade-journal.ts'
+import type { PlanSource } from '../plan/plan-source.ts'
 
 type Question = 'seed' | 'flags' | 'configHash' | 'traceHash' | 'production' | 'trouble'
 
@@ -64,4 +65,11 @@ function entriesIn(folder: string): readonly unknown[] {
   const { journal, entries } = Journal.open(new RealDisk(), resolve(folder))
   journal.close()
   return upgradeJournal(entries)
+}
+
+/** A resumed search stays on its release, also when the user has installed another one since. */
+export function keptRelease(resumed: SavedSearch | null): Pick<PlanSource, 'wantedRelease'> {
+  if (resumed?.began === undefined) return {}
+  const version = resumed.began.cachedRelease ?? null
+  return { wantedRelease: version === null ? null : { version, by: 'argument', where: '--resume' } }
 }

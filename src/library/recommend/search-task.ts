@@ -42,17 +42,16 @@ import { keptJvmOptions } from '../../tools/recommend/space/jvm-knobs.ts'
 import { tolerableChoices, type PlanChoice } from '../../tools/recommend/space/plan-choice.ts'
 import { searchSpaceOf, type SearchSpace } from '../../tools/recommend/space/search-space.ts'
 import type { RecommendFlags } from '../call/options.ts'
-import type { PlanSource } from '../plan/plan-source.ts'
 import { checkedHashes } from './input-hashes.ts'
 import { pinnedChanges, usablePins } from './pinned-settings.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 import type { SearchDecisions } from './recommend-session.ts'
 import { hostNow, hostOf } from './recommending-host.ts'
-import type { SavedSearch } from './saved-search.ts'
 import { conditionsOf } from './search-conditions.ts'
 import { choicesOf, spaceOptionsOf, withFirstLogDir } from './search-space-flags.ts'
 import { planFor, planForTrials } from '../plan/planner.ts'
 import type { AppliedSetting } from '../call/caller.ts'
+import { keptRelease } from './saved-search.ts'
 
 /** The default budget. The spare trials are for the candidates that the first trial adds. */
 const BUDGET_TRIALS = { least: 80, spare: 48, each: 16 }
@@ -306,11 +305,4 @@ function selectedRelease({ apache, hosts }: RunPlan): string | null {
 
 function namesHome(flag: string | null | undefined): boolean {
   return (flag ?? process.env['ZOOKEEPER_HOME'] ?? '') !== ''
-}
-
-/** A resumed search stays on its release, also when the user has installed another one since. */
-export function keptRelease(resumed: SavedSearch | null): Pick<PlanSource, 'wantedRelease'> {
-  if (resumed?.began === undefined) return {}
-  const version = resumed.began.cachedRelease ?? null
-  return { wantedRelease: version === null ? null : { version, by: 'argument', where: '--resume' } }
 }
