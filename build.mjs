@@ -3,7 +3,7 @@
  * runs it after `npm ci`, before `npm pack`, and when npx first uses this folder. It does nothing when no compiler is
  * installed. It skips the type check, which takes half of the time and changes no output.
  *
- * The command line, the server and the load generator are bundled. Without bundling, a program of
+ * The command line, the library, the server and the load generator are bundled. Without bundling, a program of
  * some 200 modules spends most of its start-up time on loading them (docs/contributing/decisions.md).
  *
  * The script and the styles of the report pages are bundled too, with uPlot inside: a page is one file that needs no server.
@@ -18,8 +18,9 @@ const COMPILER = 'node_modules/typescript-native/bin/tsc'
 const BUNDLED = ['engine/process/server-main', 'harness/load/generator-main']
 /** As deep in dist/ as the chunks, which `ownUrls` relies on. */
 const COMMAND_LINE = 'cli/main'
-/** Each of these commands gets a bundle without the others. */
-const ALONE = ['up', 'doctor', 'recommend']
+const LIBRARY = 'library/index'
+/** Each of these commands gets a bundle without the others. The value is its folder in src/cli. */
+const ALONE = { up: 'servers', doctor: 'doctor', recommend: 'recommend' }
 const CHUNKS = 'chunks'
 const UPLOT = 'node_modules/uplot'
 /** Runs in a browser. `src/library/call/page-assets.ts` reads the result. */
@@ -50,9 +51,9 @@ async function bundle() {
     outputFiles.forEach(writeIfChanged)
     for (const { path } of outputFiles) current.add(path)
   }
-  const program = (name, plugins) =>
+  const program = (name, plugins, source = name) =>
     emit({
-      entryPoints: { [name]: `src/${name}.ts` },
+      entryPoints: { [name]: `src/${source}.ts` },
       outdir: 'dist',
       chunkNames: `${CHUNKS}/[name]-[hash]`,
       bundle: true,
@@ -67,11 +68,14 @@ async function bundle() {
     })
   // Together, they would share many small chunks.
   for (const name of BUNDLED) await program(name, [])
-  await program(COMMAND_LINE, [ownUrls(), lazyPackages(), leftOut(new RegExp(`/run-(${ALONE.join('|')})\\.ts$`))])
-  for (const name of ALONE) {
+  await program(COMMAND_LINE, [ownUrls(), lazyPackages(), leftOut(new RegExp(`/run-(${Object.keys(ALONE).join('|')})\\.ts$`))])
+  for (const [name, folder] of Object.entries(ALONE)) {
     const others = new RegExp(`^(\\.\\./\\w+/(?!${name}-)|\\./)\\w+-(command|run|advice)\\.ts$`)
-    await program(`cli/run-${name}`, [ownUrls(), lazyPackages(), leftOut(others)])
+    const command = absolute(`src/cli/${folder}/${name}-command.ts`)
+    await program(`cli/run-${name}`, [ownUrls(), lazyPackages(), leftOut(others), inOneChunk(command)])
   }
+  await program(LIBRARY, [ownUrls(), lazyPackages()], 'index')
+  writeIfChanged({ path: 'dist/index.js', contents: Buffer.from(`export * from './${LIBRARY}.js'\n`) })
   const chunks = readdirSync(`dist/${CHUNKS}`).map((name) => absolute('dist', CHUNKS, name))
   for (const path of chunks.filter((each) => !current.has(each))) rmSync(path, { force: true })
   if (isPreparing && !existsSync(UPLOT)) {
@@ -108,7 +112,7 @@ function ownUrls() {
     const text = readFileSync(path, 'utf8')
     return { loader: 'ts', contents: text.replaceAll('import.meta.url', `new URL(${compiled}, import.meta.url).href`) }
   }
-  return { name: 'own-urls', setup: (build) => build.onLoad({ filter: /\.ts$/ }, load) }
+  return { name: 'own-urls', setup: (build) => build.onLoad({ filter: /\.ts$/, namespace: 'file' }, load) }
 }
 
 /** Keeps these dynamic imports out of a bundle. They load the file in dist/ instead. */
@@ -123,19 +127,43 @@ function leftOut(filter) {
   return { name: 'left-out', setup }
 }
 
+/**
+ * esbuild makes a chunk for each set of dynamic imports that share modules, which cuts a command into some 100 files. If every
+ * dynamic import below the command line also imports the command, which is loaded by then, its modules stay together.
+ */
+function inOneChunk(command) {
+  const resolve = ({ kind, path, resolveDir }) =>
+    kind === 'dynamic-import' && !resolveDir.startsWith(absolute('src/cli'))
+      ? { path: relative('.', join(resolveDir, path)), namespace: 'after-command' }
+      : null
+  const load = ({ path }) => ({
+    contents: `import ${JSON.stringify(command)}; export * from ${JSON.stringify(absolute(path))}`,
+    resolveDir: absolute('.'),
+  })
+  const setup = (build) => {
+    build.onResolve({ filter: /\.ts$/ }, resolve)
+    build.onLoad({ filter: /./, namespace: 'after-command' }, load)
+  }
+  return { name: 'in-one-chunk', setup }
+}
+
 /** These packages have some 100 files, and many commands need none of them. So the bundle loads each at its first call. */
 function lazyPackages() {
-  const functions = Object.keys(createRequire(import.meta.url)('yaml')).filter((name) =>
-    /^(is|parse|stringify)/.test(name),
-  )
+  const functionsOf = (name, pattern) =>
+    Object.keys(createRequire(import.meta.url)(name))
+      .filter((each) => pattern.test(each))
+      .map((each) => `export const ${each} = (...given) => load().${each}(...given)`)
+      .join('\n')
   const exported = {
     yaml: `
-      ${functions.map((name) => `export const ${name} = (...given) => load().${name}(...given)`).join('\n')}
+      ${functionsOf('yaml', /^(is|parse|stringify)/)}
       export function LineCounter() { return new (load().LineCounter)() }`,
     '@rgrove/parse-xml': 'export const parseXml = (...given) => load().parseXml(...given)',
     diff: `
-      ${['diffArrays', 'createTwoFilesPatch', 'structuredPatch'].map((name) => `export const ${name} = (...given) => load().${name}(...given)`).join('\n')}
+      ${functionsOf('diff', /^(diffArrays|createTwoFilesPatch|structuredPatch)$/)}
       export const FILE_HEADERS_ONLY = ${JSON.stringify(createRequire(import.meta.url)('diff').FILE_HEADERS_ONLY)}`,
+    // Without its constants and classes.
+    'simple-statistics': functionsOf('simple-statistics', /^(?!epsilon$|.*Table$)[a-z]/),
     'cli-table3': 'export default function Table(options) { return new (load())(options) }',
   }
   const contentsOf = (name) => `
@@ -146,7 +174,7 @@ function lazyPackages() {
   return {
     name: 'lazy-packages',
     setup(build) {
-      build.onResolve({ filter: /^(yaml|diff|cli-table3|@rgrove\/parse-xml)$/ }, ({ path }) => ({
+      build.onResolve({ filter: /^(yaml|diff|simple-statistics|cli-table3|@rgrove\/parse-xml)$/ }, ({ path }) => ({
         path,
         namespace: 'lazy',
       }))
