@@ -93,6 +93,10 @@ const BENCHES: Readonly<Record<string, { readonly about: string; readonly load: 
     load: () => import('./lean-generator/main.ts'),
   },
   agreement: { about: 'agreement between two runs of the same plan', load: () => import('./agreement.ts') },
+  answers: {
+    about: 'the time of doctor and recommend --quick beside that of lint',
+    load: () => import('./answers.ts'),
+  },
   doctor: { about: 'speed and memory of zktune doctor on long logs', load: () => import('./doctor.ts') },
   'data-folder': {
     about: 'speed and memory of fsck and doctor on a large data folder',
