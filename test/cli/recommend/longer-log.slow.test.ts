@@ -126,7 +126,9 @@ test('says the same about a volume before and after --accept, and names its assu
   const after = await quick([], `${facts} --accept fewer-snapshots`, 4_096)
   expect(before.screen).toContain('With --accept fewer-snapshots, the files take about 18 GiB of your 30 GiB.')
   expect(before.screen).toContain('the follower serves later')
-  expect(after.screen).toMatch(/needs: volume 30 GiB instead of .* volume 30 GiB same not verified .* 18 GiB/)
+  expect(after.screen).toMatch(
+    /needs: volume 30 GiB instead of .* volume 30 GiB same not checked without --from DATADIR .* 18 GiB/,
+  )
   for (const { screen } of [before, after]) expect(screen).toContain('each write is as large as an average znode')
 })
 

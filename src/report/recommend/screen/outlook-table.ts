@@ -19,6 +19,8 @@ import { SERVER_GROUPS, serversOf, sourceRemark, sourceSuffix, type ServerGroup 
 import { isCapacity, openRequestsText, USED_THROUGHPUT } from '../throughput-text.ts'
 import type { CostRange } from '../../../tools/recommend/trials/range-metrics.ts'
 import { gapsOf } from '../../../plan/gaps/plan-gaps.ts'
+import type { FigureName } from '../../../config/production/production.ts'
+import type { Sizing } from '../../../advice/judgement/sizes/sizing.ts'
 
 interface Row {
   readonly name: string
@@ -32,6 +34,12 @@ interface Row {
 
 const RECOMMENDED = 'recommended'
 const UNCLEAR = 'unclear'
+const FLAG_OF_FACT: Partial<Record<FigureName, string>> = {
+  znodes: '--tree',
+  watches: '--watches',
+  writesPerSecond: '--average-writes',
+  transactionBytes: '--from DATADIR',
+}
 
 /** These are shown also without a change. */
 const MAIN_SIZES = ['jvm.heapMiB', 'container.memoryMiB', VOLUME_KEY, LOG_VOLUME_KEY]
@@ -46,7 +54,7 @@ export type OutlookRows = 'all' | 'essential' | 'others'
  * @param column the title of the changed values
  */
 export function outlookTable(
-  { sizes, figures }: Outlook,
+  { sizes, figures, sizing }: Outlook & { readonly sizing?: Sizing | null },
   wanted: OutlookRows,
   trials: TrialResults | null = null,
   groups: readonly ServerGroup[] = SERVER_GROUPS,
@@ -58,7 +66,7 @@ export function outlookTable(
     ...figures.filter(isOfSpeed).map(speedRow),
     ...sizes
       .filter(isShown)
-      .map((size) => ({ ...sizeRow(size, trials === null), ...(column !== RECOMMENDED && { remark: '' }) })),
+      .map((size) => ({ ...sizeRow(size, trials === null, sizing), ...(column !== RECOMMENDED && { remark: '' }) })),
     ...figures.filter((each) => !isOfSpeed(each)).map(comparedRow),
   ]
   const shown = rows
@@ -121,8 +129,9 @@ function isShown({ key, recommended, verdict, today }: OutlookSize): boolean {
 }
 
 /** @param isCalculated without trials, the heap and the memory are the answer, even if today's values are unknown */
-function sizeRow(size: OutlookSize, isCalculated: boolean): Row {
+function sizeRow(size: OutlookSize, isCalculated: boolean, sizing?: Sizing | null): Row {
   const { key, today, recommended, needed, isLowerBound, verdict, sources } = size
+  const [lack] = sizing?.sizes.find((each) => each.key === key)?.evidence.lacks ?? []
   const when = verdict === 'too-small' && recommended !== today ? ' today' : ''
   const least = isLowerBound === true && today === null ? 'at least ' : ''
   const isAnswer = isCalculated && isLowerBound !== true && MAIN_SIZES.includes(key)
@@ -134,7 +143,7 @@ function sizeRow(size: OutlookSize, isCalculated: boolean): Row {
     recommended: recommended === today ? 'same' : `${least}${sizeValue(key, recommended)}`,
     remark:
       verdict === 'unknown' && today !== null
-        ? 'not verified'
+        ? `not checked${lack === undefined ? '' : ` without ${FLAG_OF_FACT[lack] ?? '--from'}`}`
         : [sizeVerdictText(size), needed === undefined ? when : `: needs ${sizeValue(key, needed)}`],
     sources,
     isEssential: (recommended === today ? isAskedVolume : today !== null || isAnswer) || verdict === 'too-small',

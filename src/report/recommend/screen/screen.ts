@@ -10,7 +10,6 @@ import {
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import { sizeName } from '../../../advice/judgement/sizes/size-text.ts'
-import type { Sizing } from '../../../advice/judgement/sizes/sizing.ts'
 import { latencyLines } from '../../config/latency/latency-document.ts'
 import {
   facts,
@@ -137,9 +136,10 @@ export function sizesOf(
   const outlook = measured === null || fileSpeedOf(measured) === undefined ? whole : withoutFileSpeed(whole)
   if (measured !== null && isForNewServers(measured) && hasConfiguration(measured))
     return newEnsembleFacts(measured, outlook, isDense)
+  const sizes = outlook.sizes.filter((size) => !isGuess(size, sizing))
   return groups.map((servers) =>
     group(
-      outlookTable(withoutGuesses(outlook, sizing), outlookRows, measured, [servers]),
+      outlookTable({ ...outlook, sizes, sizing }, outlookRows, measured, [servers]),
       servers === 'your servers'
         ? paragraph(
             [heapUseText(sizing), sizing && volumeLoadText(sizing), snapshotPaceText(recommendation)]
@@ -149,10 +149,6 @@ export function sizesOf(
         : null,
     ),
   )
-}
-
-function withoutGuesses(outlook: Outlook, sizing: Sizing | null): Outlook {
-  return { ...outlook, sizes: outlook.sizes.filter((size) => !isGuess(size, sizing)) }
 }
 
 function newEnsembleFacts(recommendation: MeasuredRecommendation, outlook: Outlook, isDense: boolean): Document {
