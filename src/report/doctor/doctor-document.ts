@@ -110,7 +110,8 @@ function answerOf(diagnosis: Diagnosis): string {
     incidents.every((each) => each.isOver || each.kind === 'overload' || isPossibleRisk(each))
   const others = count - incidents.filter(({ isOver, kind }) => isOver || kind === 'overload').length
   if (slow !== null && isSlowFirst) return withOthers(slow, others)
-  if (first !== undefined) return withOthers(first.title, count - 1)
+  const { certainty = 'certain' } = incidents.find(({ title }) => title === first?.title) ?? {}
+  if (first) return withOthers(first.title + (certainty === 'certain' ? '' : ` (${certainty})`), count - 1)
   if (verdict === 'undecided')
     return 'Undecided: zktune found no known cause, but cannot confirm that the servers are healthy'
   if (longestRequestMs !== undefined)

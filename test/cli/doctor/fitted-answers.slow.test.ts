@@ -30,3 +30,10 @@ test.each([
   const { stdout } = await zktune('doctor', folder)
   expect(stdout.match(/\/commands\/connections/g) ?? []).toHaveLength(count)
 })
+
+test('marks the headline if its cause is only likely', async () => {
+  const sync = 'fsync-ing the write ahead log in SyncThread:1 took 5116ms which will adversely effect operation latency'
+  const folder = folderWith({ 'zk.log': [line(0, 1, sync), line(4, 1, 'Exception when following the leader')] })
+  const { stdout } = await zktune('doctor', folder)
+  expect(stdout).toMatch(/^The disk of server 1 is too slow \(likely\)\./)
+})
