@@ -15,6 +15,10 @@ import { connectStringOf, isAddress } from '../plan/production-source.ts'
 import { withoutSecrets } from './pinned-settings.ts'
 import type { RecommendRequest } from './recommend-request.ts'
 import { lineOf, OUTPUT_DEFAULT, unusedName } from './recommendation-folder.ts'
+import { MORE_MEMORY } from '../../advice/judgement/sizes/larger-sizes.ts'
+import { MEMORY_KEY } from '../../config/deployment/limit-edits.ts'
+import { HEAP_KEY } from '../../advice/sizing/provision.ts'
+import { sizeOfferNames } from '../../advice/judgement/sizes/size-text.ts'
 
 export function nextCommands(
   recommendation: Recommendation,
@@ -35,6 +39,11 @@ export function nextCommands(
     }
   }
   const nextOutput = { '--output': unusedName(output.replace(/-\d+$/, ''), folder) }
+  const fixes = recommendation.proposals.find(({ name }) => name === MORE_MEMORY)?.fixes ?? []
+  const [heap, memory] = [HEAP_KEY, MEMORY_KEY].map((wanted) => fixes.find(({ key }) => key === wanted))
+  const withMemory = flags.memory && memory && lineOf({ ...withoutSecrets(flags), memory: `${memory.to}MiB` }, null)
+  // With enough memory, only an unknown heap still needs --accept.
+  const heapOffer = heap?.from === null && flags.config !== undefined && sizeOfferNames(HEAP_KEY).larger
   // In a search, --heap is the heap of the test servers.
   const search = Object.fromEntries(
     Object.entries(flags).filter(([name]) => !['quick', 'accept', 'heap'].includes(name)),
@@ -44,7 +53,10 @@ export function nextCommands(
     afterRollout,
     hasApache: hasApache(caller),
     onApache: commandLine(lineOf({ ...search, engine: 'apache' }, null), [], nextOutput),
-    accept: (name) => commandLine(recommendation.line, [], { [ACCEPT_FLAG]: name, ...nextOutput }),
+    accept: (name) =>
+      name === MORE_MEMORY && withMemory
+        ? commandLine(withMemory, [], { [ACCEPT_FLAG]: heapOffer, ...nextOutput })
+        : commandLine(recommendation.line, [], { [ACCEPT_FLAG]: name, ...nextOutput }),
   }
 }
 

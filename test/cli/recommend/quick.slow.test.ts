@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import type { QuickRecommendation } from '../../../src/report/recommend/published/published-result.ts'
 import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
 import { faultsOf } from '../schema/published-schema.ts'
-import { zktuneInFull as zktune, zktuneIn } from '../zktune.ts'
+import { zktune as zktuneShort, zktuneInFull as zktune, zktuneIn } from '../zktune.ts'
 
 const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888`)
 const ZOO_CFG = ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'dataDir=/data', 'clientPort=2181', ...MEMBERS]
@@ -214,7 +214,11 @@ test('gives the memory one value if a stated heap stays', async () => {
 
 test.each([
   ['new servers', ['--servers', '3'], /Your steps 1\. Give each server at least 11 GiB of memory\./],
-  ['a file', ['zoo.cfg'], /Next: Give each server at least 11 GiB of memory\. Then: .* --accept more-memory/],
+  [
+    'a file',
+    ['zoo.cfg'],
+    /Next: Give each server at least 11 GiB of memory\. Then: .* --memory 11264MiB --accept larger-heap --output/,
+  ],
 ])('too little memory for %s is the headline and the first step', async (_, words, step) => {
   const folder = folderWith({ 'zoo.cfg': ZOO_CFG })
   const named = words.map((word) => (word === 'zoo.cfg' ? join(folder, word) : word))
@@ -222,6 +226,13 @@ test.each([
   const { stdout } = await zktune('recommend', ...named, '--quick', ...sizes, '--output', join(folder, 'out'))
   expect(stdout).toMatch(/^4 GiB of memory is not enough: this much data needs 11 GiB, mostly for the\s+values/)
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(step)
+})
+
+test('lists the missing memory under Recommended on a crowded screen', async () => {
+  const folder = folderWith({ 'zoo.cfg': [...ZOO_CFG, 'server.4=zk4:2888:3888', 'server.5=zk5:2888:3888'] })
+  const sizes = '--quick --tree 2000000x256B --average-writes 300 --memory 2GiB'.split(' ')
+  const { stdout } = await zktuneShort('recommend', join(folder, 'zoo.cfg'), ...sizes, '--output', join(folder, 'out'))
+  expect(stdout).toMatch(/^Recommended\n(  .*\n)*  memory from 2 GiB to .*, by hand$/m)
 })
 
 test.each(['4GB', '3800MiB', '6GB'])(

@@ -20,6 +20,8 @@ import { headlineSentences } from './headline.ts'
 import { remedyList } from './remedies.ts'
 import { screenOf, sizesOf, type ScreenParts } from './screen.ts'
 import { WAITING_TITLE, waitingEffects, waitingProposals, replacedNote } from './waiting-changes.ts'
+import { MORE_MEMORY } from '../../../advice/judgement/sizes/larger-sizes.ts'
+import { MEMORY_KEY } from '../../../config/deployment/limit-edits.ts'
 
 interface ShortParts extends ScreenParts {
   /** The written file, and the one next step. */
@@ -81,9 +83,9 @@ function screenWith(recommendation: Recommendation, { changed, step, page }: Sho
   const written = advisedChanges(recommendation).filter(({ proposal }) => proposal.decision === 'applied')
   const waiting = waitingProposals(recommendation)
   const open = openProblems(recommendation)
-  const optional = proposals.filter(
-    (each) => each.decision === 'offered' && each.position === 'your-choice' && !waiting.includes(each),
-  )
+  const offered = proposals.filter((each) => each.decision === 'offered' && !waiting.includes(each))
+  const memory = offered.find(({ name }) => name === MORE_MEMORY)?.fixes.filter(({ key }) => key === MEMORY_KEY) ?? []
+  const optional = offered.filter(({ position, name }) => position === 'your-choice' && name !== MORE_MEMORY)
   const edited = remedies
     .map(({ name }) => name)
     .filter((name) => [...written.map(({ proposal }) => proposal), ...waiting].some((each) => each.name === name))
@@ -100,10 +102,10 @@ function screenWith(recommendation: Recommendation, { changed, step, page }: Sho
       ({ state, title, message }, index) => state !== 'fixed' && (index > 0 || message !== `${title}.`),
     ),
   }
-  const writtenList = changeList(
-    'Recommended',
-    written.map(({ proposal, lines }) => changeItem(proposal, lines, lines.some(isByHand))),
-  )
+  const writtenList = changeList('Recommended', [
+    ...written.map(({ proposal, lines }) => changeItem(proposal, lines, lines.some(isByHand))),
+    ...memory.map((change) => [lineOf(change), ', by hand']),
+  ])
   const shown = waiting.slice(0, detail.waiting)
   const items = shown.map((proposal) => changeItem(proposal, proposal.fixes, false))
   const waitingList = [changeList(WAITING_TITLE, items), indented(2, replacedNote(recommendation, shown))]
