@@ -43,10 +43,14 @@ const TRAITS: Readonly<Record<Trait, Holds>> = {
 /** A checklist asks about each server many times, and a view of a large ensemble is slow to make. */
 const VIEWS = new WeakMap<StageServer, ServerView>()
 
-export function hasTrait(server: StageServer, trait: Trait): boolean {
+export function stageView(server: StageServer): ServerView {
   const view = VIEWS.get(server) ?? new ServerView(server.files, server.release ?? RELEASE_ASSUMED)
   VIEWS.set(server, view)
-  return TRAITS[trait](server, view)
+  return view
+}
+
+export function hasTrait(server: StageServer, trait: Trait): boolean {
+  return TRAITS[trait](server, stageView(server))
 }
 
 /** Those that any server has in any stage. */

@@ -5,8 +5,9 @@ import { JAAS_KEY } from '../../../advice/lint/security/protection.ts'
 import type { AccessCheck, StageServer } from '../../../advice/rollout/change-plan.ts'
 import { idsOf } from '../../../advice/rollout/ensemble.ts'
 import { fromFlags, hasOnlyLocalPlainPort } from './addresses.ts'
-import { adminFlag, viewOf } from './checks.ts'
+import { adminFlag } from './checks.ts'
 import { folderName, labelOf, type StageContext, type Step } from './step.ts'
+import { stageView } from '../../../advice/rollout/traits.ts'
 
 /** @returns null if the check needs the files in a container, where zktune does not run */
 export function accessStep(question: AccessCheck, running: readonly StageServer[], context: StageContext): Step | null {
@@ -31,10 +32,10 @@ export function accessStep(question: AccessCheck, running: readonly StageServer[
             command: `${inspect} --from "$INSTALLED_ZOO_CFG"`,
           }
     case 'stranger': {
-      const warning = running[0] && adminServerWarning(viewOf(running[0]))
+      const warning = running[0] && adminServerWarning(stageView(running[0]))
       // Only the files tell the address of a plain port that is not in the server lines.
       const needsFiles = running.some(
-        (each) => hasOnlyLocalPlainPort(each) && viewOf(each).written('clientPortAddress'),
+        (each) => hasOnlyLocalPlainPort(each) && stageView(each).written('clientPortAddress'),
       )
       const files = needsFiles ? ` --from ${stageFile(context, String(running[0]?.id))}` : ''
       return {
@@ -59,7 +60,7 @@ function filesStep(inspect: string, context: StageContext): Step {
   const [server] = stage.servers
   // The files lack the option if the user adds it by hand.
   const jaas =
-    server && viewOf(server).written(JAAS_KEY) === null && stage.edits.find(({ key }) => key === JAAS_KEY)?.value
+    server && stageView(server).written(JAAS_KEY) === null && stage.edits.find(({ key }) => key === JAAS_KEY)?.value
   const home = plan.stages.some(({ keys }) => keys.includes('release')) ? 'ZOOKEEPER_HOME="$NEW_RELEASE" ' : ''
   const step = {
     text: `Check the stores and the JAAS file of server ${label}, on its machine and as its user`,

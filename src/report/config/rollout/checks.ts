@@ -4,8 +4,7 @@ import { MIB } from '../../../base/kernel/units.ts'
 import { commandLine, shellWord } from '../../../base/text/command-line.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import { propertyOf } from '../../../config/catalogue/jvm-property.ts'
-import { isWithin, RELEASE_ASSUMED, versionText } from '../../../config/catalogue/release.ts'
-import { ServerView } from '../../../config/deployment/server-view.ts'
+import { isWithin, versionText } from '../../../config/catalogue/release.ts'
 import { requiresLogin } from '../../../advice/lint/security/client-ports.ts'
 import { ADMIN_PORT } from '../../../plan/profiles/remote-flags.ts'
 import type { Stage, StagedPlan, StageServer } from '../../../advice/rollout/change-plan.ts'
@@ -13,7 +12,7 @@ import { idsOf, withId } from '../../../advice/rollout/ensemble.ts'
 import { hasSameAddress } from '../../../advice/rollout/member-change.ts'
 import type { FilesFolder, StageFile, StageFolder } from '../../../advice/rollout/written-plan.ts'
 import { HEAP_KEY } from '../../../advice/sizing/provision.ts'
-import { hasTrait } from '../../../advice/rollout/traits.ts'
+import { hasTrait, stageView } from '../../../advice/rollout/traits.ts'
 import { isWildcard } from '../../../config/zoocfg/host-name.ts'
 import { isMemberKey } from '../../../config/zoocfg/members.ts'
 import { fromFlags, type States } from './addresses.ts'
@@ -32,10 +31,10 @@ export function servingCommand(
 /** Where `--can-stop` can never say yes, all servers must serve. The plan has counted the quorum for that state. */
 export function guard(label: string, states: States, plan: StagedPlan): Step {
   const servers = states.flat()
-  const needsLogin = (server: StageServer): boolean => plan.clients.logsIn || requiresLogin(viewOf(server))
+  const needsLogin = (server: StageServer): boolean => plan.clients.logsIn || requiresLogin(stageView(server))
   const hidesList = (server: StageServer): boolean =>
     isBefore35(server) || (needsLogin(server) && !allowsWord(server, 'conf'))
-  const hasMuteLeader = servers.some((server) => viewOf(server).written('leaderServes') === 'no')
+  const hasMuteLeader = servers.some((server) => stageView(server).written('leaderServes') === 'no')
   const command =
     hasMuteLeader || servers.some(hidesList) || hasUnprovableMove(servers)
       ? servingCommand(states, plan)
@@ -49,7 +48,8 @@ export function reportedChecks(
   folders: readonly StageFolder[],
   plan: StagedPlan,
 ): readonly Step[] {
-  if (!all.every((server) => allowsWord(server, 'conf') && viewOf(server).written('leaderServes') !== 'no')) return []
+  if (!all.every((server) => allowsWord(server, 'conf') && stageView(server).written('leaderServes') !== 'no'))
+    return []
   const sources = [...new Set(all.map(({ source }) => source))]
   const commands = sources.flatMap((source) => {
     const servers = all.filter((server) => server.source === source)
@@ -102,7 +102,7 @@ export function editedLinesCommand({ edits, servers }: Stage, id: number): strin
   const tests = edits.flatMap(({ kind, key, value, ids, own }) => {
     const knob = findKnob(key)
     if (server === undefined || knob === null || knob.inZooCfg === false || ids?.includes(id) === false) return []
-    if (viewOf(server).jvmSetting(key) !== null || (isMemberKey(key) && hasTrait(server, 'dynamic-file'))) return []
+    if (stageView(server).jvmSetting(key) !== null || (isMemberKey(key) && hasTrait(server, 'dynamic-file'))) return []
     const start = `^\\s*${literal(key)}\\s*[=: ]`
     if (kind === 'delete') return `! grep -Eq ${shellWord(start)} ${file}`
     // A server line has several spellings.
@@ -141,7 +141,7 @@ export function runningOptionsCommand({ edits }: Stage, server: StageServer): st
 
 /** A server gets its zoo.cfg while it is stopped, so a newer snapshot is from its present run. */
 export function snapshotWait(servers: readonly StageServer[]): Step {
-  const [folder, other] = new Set(servers.map((server) => viewOf(server).written('dataDir')))
+  const [folder, other] = new Set(servers.map((server) => stageView(server).written('dataDir')))
   const isCommon = other === undefined && !servers.some(({ unknownPlaces }) => unknownPlaces.has('dataDir'))
   const data = isCommon && /^\/[\w./-]*$/.test(folder ?? '') ? folder : '"$DATA_DIR"'
   const loop = `until find "$0/version-2" -name "snapshot.*" -newermc "$1" | grep .; do sleep 5; done`
@@ -162,7 +162,7 @@ export function failingLint(folder: StageFolder | undefined, { stages }: StagedP
 }
 
 export function adminFlag([first]: readonly StageServer[]): string {
-  const port = (first && viewOf(first).number('admin.serverPort')) ?? ADMIN_PORT
+  const port = (first && stageView(first).number('admin.serverPort')) ?? ADMIN_PORT
   return port === ADMIN_PORT || port <= 0 ? '' : ` --admin-port ${port}`
 }
 
@@ -170,16 +170,12 @@ export function mainPath({ name, files }: FilesFolder): string {
   return `${name}/${files[0].name}`
 }
 
-export function viewOf({ files, release }: StageServer): ServerView {
-  return new ServerView(files, release ?? RELEASE_ASSUMED)
-}
-
 function isBefore35({ release }: StageServer): boolean {
   return release !== null && isWithin(release, '<3.5')
 }
 
 export function allowsWord(server: StageServer, wanted: 'conf' | 'mntr'): boolean {
-  const words = viewOf(server).written('4lw.commands.whitelist')?.split(',')
+  const words = stageView(server).written('4lw.commands.whitelist')?.split(',')
   return words?.some((word) => [wanted, '*'].includes(word.trim())) ?? isBefore35(server)
 }
 

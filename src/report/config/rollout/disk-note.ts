@@ -5,7 +5,8 @@ import { offersAdminServer } from '../../../advice/rollout/admin-reach.ts'
 import type { StagedPlan } from '../../../advice/rollout/change-plan.ts'
 import { allServers } from '../../../advice/rollout/stateful-set.ts'
 import { code, words, type Text } from '../../document/text.ts'
-import { adminFlag, allowsWord, viewOf } from './checks.ts'
+import { adminFlag, allowsWord } from './checks.ts'
+import { stageView } from '../../../advice/rollout/traits.ts'
 
 const UNCHECKED = 'The check before each stop cannot detect a hung disk on the other servers'
 
@@ -17,13 +18,13 @@ export function diskNote(plan: StagedPlan): Text {
     return `${UNCHECKED} on releases before 3.6.`
   const hidden = all.find((server) => !allowsWord(server, 'mntr'))
   if (hidden === undefined) return ''
-  const line = code(`${WORDS_KEY}=${viewOf(hidden).written(WORDS_KEY) || 'srvr'},mntr`)
+  const line = code(`${WORDS_KEY}=${stageView(hidden).written(WORDS_KEY) || 'srvr'},mntr`)
   const when = plan.stages[0]?.servers.every((server) => allowsWord(server, 'mntr'))
     ? 'until stage 1 allows mntr'
     : words`unless they allow mntr, as with ${line}`
   const flag = adminFlag(all)
   const isCommon = all.every(
-    (server) => offersAdminServer(viewOf(server), server.members) && adminFlag([server]) === flag,
+    (server) => offersAdminServer(stageView(server), server.members) && adminFlag([server]) === flag,
   )
   const other =
     flag === ''
