@@ -2,7 +2,7 @@ import { createPrivateKey } from 'node:crypto'
 import { readInputFile } from './input-file.ts'
 import { ZktuneError } from '../kernel/errors.ts'
 import type { TlsClientOptions, TlsIdentity, TlsVersion } from '../kernel/ports.ts'
-import { readKeyStore, readTrustStore, storeFormatOf } from './key-store.ts'
+import { readKeyStore, readTrustStore, storeFormatOf, storeError } from './key-store.ts'
 import { explainSystemError } from './system-error.ts'
 
 /** TLS settings of a client. Certificates and keys are PEM text, or the path of a PEM or PKCS12 file. */
@@ -50,7 +50,8 @@ export function readClientTls(options: ClientTlsOptions, names: ClientTlsNames =
 function readIdentity(options: ClientTlsOptions, names: ClientTlsNames): TlsIdentity | null {
   const { cert, key = cert, passphrase } = options
   if (key === undefined) return null
-  if (cert === undefined) throw bad(names.key, 'a private key is set without a certificate', `Set ${names.cert} too.`)
+  if (cert === undefined)
+    throw storeError(names.key, 'a private key is set without a certificate', `Set ${names.cert} too.`)
   const chainPem = pemOf(cert, 'cert', options, names)
   const pem = pemOf(key, 'key', options, names)
   try {
@@ -58,7 +59,7 @@ function readIdentity(options: ClientTlsOptions, names: ClientTlsNames): TlsIden
     return { keyPem: opened.export({ type: 'pkcs8', format: 'pem' }).toString(), chainPem }
   } catch (cause) {
     const mend = `Use a key in PEM format, and set ${names.passphrase} if it is encrypted.`
-    throw bad(names.key, 'cannot read the private key', mend, cause)
+    throw storeError(names.key, 'cannot read the private key', mend, cause)
   }
 }
 
@@ -81,7 +82,7 @@ function pemOf(
     if (part === 'ca') return readTrustStore(store, storeNames)
     return readKeyStore(store, storeNames)[part === 'key' ? 'keyPem' : 'chainPem']
   }
-  throw bad(
+  throw storeError(
     where,
     `no ${kind.toLowerCase()} in PEM format found`,
     'Use PEM text (-----BEGIN …) or the path of a PEM or PKCS12 file.',
@@ -101,8 +102,4 @@ function textOf(path: string, option: string): string {
       cause,
     })
   }
-}
-
-function bad(where: string, what: string, mend: string, cause?: unknown): ZktuneError {
-  return new ZktuneError('BadConfigValue', { where, what, mend, ...(cause === undefined ? {} : { cause }) })
 }

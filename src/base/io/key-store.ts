@@ -300,6 +300,6 @@ function passwordMissing(file: string, { password, passwordPath }: StoreNames): 
   return storeError(file, 'the private key is encrypted, but no password is configured', mend)
 }
 
-function storeError(where: string, what: string, mend: string, cause?: unknown): ZktuneError {
+export function storeError(where: string, what: string, mend: string, cause?: unknown): ZktuneError {
   return new ZktuneError('BadConfigValue', { where, what, mend, ...(cause === undefined ? {} : { cause }) })
 }

@@ -1,5 +1,5 @@
 import { sourceOf } from '../../library/plan/plan-source.ts'
-import { statePreparationMs, stateStartMs } from '../../plan/model/state-time.ts'
+import { stateStartMs } from '../../plan/model/state-time.ts'
 import { withoutDefaults } from '../../library/call/caller.ts'
 import { noteState } from '../../library/plan/plan-state.ts'
 import { noteSlowerMachine } from '../../library/plan/slower-machine.ts'
@@ -40,6 +40,7 @@ import { startNotes } from '../../plan/gaps/plan-gaps.ts'
 import { planFor } from '../../library/plan/planner.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
 import { showResult } from './verify-output.ts'
+import { expectedSnapshotMs } from '../../plan/model/planned-cycle.ts'
 
 const DURATION_MIN_MS = 5_000
 const SESSIONS = 10
@@ -162,7 +163,7 @@ async function run(
   const { runVerify } = await import('../../tools/verify/run-verify.ts')
   const { fullLoadMs } = await import('../../tools/verify/full-load.ts')
   noteState(plan, flags.keep === true, { progress })
-  progress.expect(statePreparationMs(plan) + stateStartMs(plan) + plan.durationMs + fullLoadMs(plan) + REST_MS)
+  progress.expect(expectedSnapshotMs(plan) + stateStartMs(plan) + plan.durationMs + fullLoadMs(plan) + REST_MS)
   return await runVerify(plan, {
     sessions: plan.workload.sessions,
     faults,

@@ -3,7 +3,7 @@ import { blocksMs, mostPairs, pairsLimit } from '../../tools/compare/compare-len
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { expectedWarmupMs, withoutSteadyWarmup } from '../../plan/workload/steady-warmup.ts'
-import { statePreparationMs, stateStartMs } from '../../plan/model/state-time.ts'
+import { stateStartMs } from '../../plan/model/state-time.ts'
 import { costsMs } from '../../harness/measure/costs/planned-costs.ts'
 import { findCost, metricWords } from '../../harness/measure/result/metric.ts'
 import { counted, percent } from '../../base/text/numbers.ts'
@@ -22,6 +22,7 @@ import { repeatText } from '../../harness/measure/machine/disturbance-log.ts'
 import type { Disturbance } from '../../base/kernel/disturbance.ts'
 import { TRIAL_OVERHEAD_MS } from '../../harness/trial/trial-servers.ts'
 import { SPIKE_RATE } from '../../harness/measure/costs/cost-metrics.ts'
+import { expectedSnapshotMs } from '../../plan/model/planned-cycle.ts'
 
 const REPEATS: Readonly<Record<VoidReason, string>> = {
   election: 'paused servers have elected a leader',
@@ -47,7 +48,7 @@ export function plannedMs(request: CompareRequest, blocks: number): number {
     (isWarm && arms[0] !== undefined ? steadyMs(arms[0].plan) : 0) +
     arms.reduce((sum, { plan }) => sum + startMs(plan), 0) +
     costTrialsMs(request)
-  const treeMs = arms[0] === undefined ? 0 : statePreparationMs(arms[0].plan)
+  const treeMs = arms[0] === undefined ? 0 : expectedSnapshotMs(arms[0].plan)
   return onceMs + treeMs + blocks * arms.reduce((sum, { plan }) => sum + trialMs(plan), 0)
 }
 

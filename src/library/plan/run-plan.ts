@@ -4,7 +4,7 @@ import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import type { RunBenchOptions } from '../../harness/measure/run/run-bench.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { expectedWarmupMs } from '../../plan/workload/steady-warmup.ts'
-import { statePreparationMs, stateStartMs } from '../../plan/model/state-time.ts'
+import { stateStartMs } from '../../plan/model/state-time.ts'
 import type { Problem } from '../../base/kernel/problems.ts'
 import { costsMs } from '../../harness/measure/costs/planned-costs.ts'
 import { costsAmong } from '../../harness/measure/result/metric.ts'
@@ -18,6 +18,7 @@ import { checkedMachine } from './checked-machine.ts'
 import { DisturbanceLog, repeatText } from '../../harness/measure/machine/disturbance-log.ts'
 import { checkSessionRoom } from '../../harness/measure/generators/session-room.ts'
 import { requireEngine } from '../../harness/ensemble/open-ensemble.ts'
+import { expectedSnapshotMs } from '../../plan/model/planned-cycle.ts'
 
 /** Usual time to measure the disk, start an ensemble and create the znodes. */
 const STARTUP_MS = 3_000
@@ -50,7 +51,7 @@ export async function runPlan(
 function expectedMs(plan: RunPlan, { costs = [], thresholds = [] }: PlanRunOptions): number {
   const afterMs = costsMs([...costs, ...costsAmong(thresholds)], plan, 'run')
   const runMs = STARTUP_MS + stateStartMs(plan) + expectedWarmupMs(plan) + expectedLoadMs(plan) + afterMs
-  return statePreparationMs(plan) + plan.repeats * runMs
+  return expectedSnapshotMs(plan) + plan.repeats * runMs
 }
 
 async function runOn(

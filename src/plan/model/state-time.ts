@@ -1,15 +1,10 @@
 /** Rough times for the progress of a run and the budget of a search. They are those of two cores; see `npm run bench -- state`. */
 import type { RunPlan } from './plan.ts'
 import { treeContentsOf } from './state-size.ts'
-import { snapshotLoadMs, snapshotWriteMs } from '../../advice/sizing/snapshot-model.ts'
+import { snapshotLoadMs } from '../../advice/sizing/snapshot-model.ts'
 
 const MS_PER_WATCH = 0.002
 const MS_PER_SESSION = 0.5
-
-/** The time to write the snapshot, once for each command. */
-export function statePreparationMs({ state }: Pick<RunPlan, 'state'>): number {
-  return snapshotWriteMs(treeContentsOf(state))
-}
 
 /** The time that the state adds to each start of an ensemble. */
 export function stateStartMs(plan: Pick<RunPlan, 'state' | 'voters' | 'observers' | 'hosts'>): number {

@@ -19,7 +19,7 @@ import { HARDWARE_KEYS, readHardwareSection } from '../model/hardware.ts'
 import { readLinksSection } from '../model/links.ts'
 import type { Parse, Section } from '../model/section.ts'
 import { sectionReader } from '../model/section.ts'
-import { DETAIL_KEYS, readDetail } from '../workload/load/workload-detail.ts'
+import { DETAIL_KEYS, readDetail, word } from '../workload/load/workload-detail.ts'
 import { isPlacement } from '../model/placement.ts'
 import { CONCERNS, OBSERVERS_MAX, VOTERS_MAX, WORKLOAD_LIMITS } from './profile.ts'
 import type { Concern, Profile, ProfileValues, WorkloadPart } from './profile.ts'
@@ -266,16 +266,6 @@ function readSettings(section: Section | undefined, problems: Problem[]): readon
     }
   }
   return settings
-}
-
-function word<Word extends string>(words: readonly Word[]): Parse<Word> {
-  return ({ key, value, where }) => {
-    const found = words.find((known) => known.toLowerCase() === value.toLowerCase())
-    if (found !== undefined) return found
-    const what = `${key} must be ${words.join(' or ')}, got "${value}"`
-    const mend = `Write ${key}=${words[0] ?? ''}, or another of these values.`
-    throw new ZktuneError('BadConfigValue', { where, what, mend })
-  }
 }
 
 function within(limits: { readonly min: number; readonly max: number }, parseNumber = parseCount): Parse<number> {

@@ -2,6 +2,7 @@ import { median } from 'simple-statistics'
 import { lastSlash, SLASH } from '../fsck/sizes/znode-table.ts'
 import { SizeCounts } from './size-counts.ts'
 import { hashOf } from './transaction.ts'
+import { sumOf } from '../../base/kernel/amounts.ts'
 
 const OWN_FOLDER = Buffer.from('/zookeeper')
 const FOLDERS_MAX = 65_536
@@ -79,7 +80,7 @@ export class TreeShape {
    */
   get depth(): number {
     const folders = this.#typicalFolders().toSorted((one, other) => one.depth - other.depth)
-    let left = sumOf(folders) / 2
+    let left = sumOf(folders, ({ leaves }) => leaves) / 2
     return Math.max(1, (folders.find(({ leaves }) => (left -= leaves) <= 0)?.depth ?? 1) - 1)
   }
 
@@ -92,7 +93,7 @@ export class TreeShape {
       .map(([place, { children, depth }]) => ({ leaves: children - scale * (foldersIn.get(place) ?? 0), depth }))
       .filter(({ leaves }) => leaves >= 1)
       .toSorted((one, other) => other.leaves - one.leaves)
-    let left = (1 - SHARE_MIN) * sumOf(folders)
+    let left = (1 - SHARE_MIN) * sumOf(folders, ({ leaves }) => leaves)
     return folders.filter(({ leaves }) => {
       const isTypical = left > 0
       left -= leaves
@@ -104,10 +105,6 @@ export class TreeShape {
     this.#limit /= 2
     for (const place of this.#folders.keys()) if (place >= this.#limit) this.#folders.delete(place)
   }
-}
-
-function sumOf(folders: readonly { readonly leaves: number }[]): number {
-  return folders.reduce((sum, { leaves }) => sum + leaves, 0)
 }
 
 function placeOf(bytes: Uint8Array, start: number, end: number): number {

@@ -1,5 +1,5 @@
 /** The keys of a workload profile that give reads, writes and watches znodes of their own. */
-import { type Problem } from '../../../base/kernel/problems.ts'
+import type { Problem } from '../../../base/kernel/problems.ts'
 import { parseCount, parseDurationMs, parseSizeBytes, weightOf } from '../../../base/kernel/quantity.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Setting } from '../../../config/zoocfg/findings.ts'
@@ -24,7 +24,7 @@ const sizes: Parse<readonly ValueSizes[]> = ({ value, where }) =>
   parseValueSizes(value, { where, ...WORKLOAD_LIMITS.valueSizeBytes })
 
 const PARSERS: { readonly [Key in keyof WorkloadDetail]-?: Parse<NonNullable<WorkloadDetail[Key]>> } = {
-  mixOrder: word('even', 'random'),
+  mixOrder: word(['even', 'random']),
   sessionTimeout: ({ value, where }) => parseDurationMs(value, { where, min: 1, max: DETAIL_LIMITS.timeoutMs }),
   requestsInRow: count(1, 100),
   writeSize: sizes,
@@ -36,7 +36,7 @@ const PARSERS: { readonly [Key in keyof WorkloadDetail]-?: Parse<NonNullable<Wor
   lists: count(1, DETAIL_LIMITS.lists),
   listLength: count(0, DETAIL_LIMITS.listLength),
   nameSize: ({ value, where }) => parseSizeBytes(value, { where, min: 1, max: DETAIL_LIMITS.nameBytes }),
-  listRequest: word('getChildren', 'getChildren2'),
+  listRequest: word(['getChildren', 'getChildren2']),
   listNotifications: weight,
   listWatchers: count(1, WORKLOAD_LIMITS.watchers.max),
   valueNotifications: weight,
@@ -113,11 +113,15 @@ function weight({ key, value, where }: Setting): number {
   throw new ZktuneError('BadConfigValue', { where, what, mend: 'Write a weight like those of the mix, such as 40.' })
 }
 
-function word<Word extends string>(...words: readonly [Word, Word]): Parse<Word> {
+export function word<Word extends string>(words: readonly Word[]): Parse<Word> {
   return ({ key, value, where }) => {
     const found = words.find((known) => known.toLowerCase() === value.toLowerCase())
     if (found !== undefined) return found
     const what = `${key} must be ${words.join(' or ')}, got "${value}"`
-    throw new ZktuneError('BadConfigValue', { where, what, mend: `Write ${key}=${words[0]}.` })
+    throw new ZktuneError('BadConfigValue', {
+      where,
+      what,
+      mend: `Write ${key}=${words[0]}, or another of these values.`,
+    })
   }
 }

@@ -4,6 +4,7 @@ import type { DeployedServer } from '../../../config/deployment/deployment.ts'
 import type { SignalId } from '../../../config/signals/log-signals.ts'
 import type { Counters } from '../../../harness/ensemble/answers/server-answer.ts'
 import type { Inputs } from '../../inputs/read-inputs.ts'
+import { detached } from '../../inputs/event-list.ts'
 
 export interface UserNames {
   /** Hosts, containers and paths. They are replaced even if they are ordinary words. */
@@ -56,7 +57,7 @@ export function userNames({ logs, metrics, answers, deployments, cluster }: Inpu
       ...events.map(({ quote }) => quote),
       ...reported,
       ...[...files.map(([, text]) => text), ...servers.map(({ text }) => text.reveal())].map((text) =>
-        asUtf8(text).replaceAll(COMMENT_LINE, ''),
+        detached(text).replaceAll(COMMENT_LINE, ''),
       ),
     ],
   }
@@ -65,12 +66,12 @@ export function userNames({ logs, metrics, answers, deployments, cluster }: Inpu
 function namesOfLargeReads(counters: Counters): readonly string[] {
   return [...counters].flatMap(([name, bytes]) => {
     const znode = Number(bytes) < MIB ? undefined : /^sum_(.+)_read_per_namespace$/.exec(name)?.[1]
-    return znode === undefined ? [] : [`/${znode}`, `/${asUtf8(znode)}`]
+    return znode === undefined ? [] : [`/${znode}`, `/${detached(znode)}`]
   })
 }
 
 function namesOfServer({ text, dynamic, made, file }: DeployedServer): readonly string[] {
-  return [...namesInSettings(asUtf8(`${text.reveal()}\n${dynamic?.text.reveal() ?? ''}`)), file, made?.name ?? '']
+  return [...namesInSettings(detached(`${text.reveal()}\n${dynamic?.text.reveal() ?? ''}`)), file, made?.name ?? '']
 }
 
 function namesInSettings(settings: string): readonly string[] {
@@ -79,8 +80,4 @@ function namesInSettings(settings: string): readonly string[] {
     .filter((part) => !/^(?:participant|observer|\[.*|.*\])$/i.test(part))
   const paths = [...settings.matchAll(PATH_LINE)].map(([, path = '']) => path)
   return [...hosts, ...paths]
-}
-
-function asUtf8(latin1: string): string {
-  return Buffer.from(latin1, 'latin1').toString()
 }
