@@ -16,8 +16,9 @@ import { mainFileOf, type Deployments } from './installed-names.ts'
 import { addedErrorsOf, obstaclesOf } from './plan-errors.ts'
 import { podFolders, withCopyPods, withOwnWorkload, withStores } from './pod-folders.ts'
 import { leadsToEarlierStage } from './stage-folder.ts'
-import { stageFiles, ownView } from './stage-files.ts'
+import { stageFiles } from './stage-files.ts'
 import { identityOf } from './user-files.ts'
+import { ownView } from '../config/deployment/server-view.ts'
 
 const BITNAMI_CHART = /^zookeeper-(\d.*)/
 

@@ -3,10 +3,9 @@ import { basename, dirname, sep } from 'node:path'
 
 import { Secret } from '../base/kernel/secret.ts'
 import { findKnob } from '../config/catalogue/catalogue.ts'
-import { RELEASE_ASSUMED } from '../config/catalogue/release.ts'
 import type { DeployedServer, Deployment } from '../config/deployment/deployment.ts'
 import type { Change } from '../config/deployment/edits.ts'
-import { ServerView } from '../config/deployment/server-view.ts'
+import { ServerView, ownView } from '../config/deployment/server-view.ts'
 import type { StageServer } from '../advice/rollout/change-plan.ts'
 import { changedLines } from '../advice/rollout/ensemble.ts'
 import type { StageFile } from '../advice/rollout/written-plan.ts'
@@ -15,10 +14,6 @@ import { withChanges } from './changed-files.ts'
 import { installedNames, mainFileOf, type Deployments } from './installed-names.ts'
 import { everyServer } from './server-files.ts'
 import { identityOf, UserFiles } from './user-files.ts'
-
-export function ownView(server: DeployedServer): ServerView {
-  return new ServerView(server, server.release ?? RELEASE_ASSUMED)
-}
 
 /**
  * Each edit is read back, so the files give the server exactly its settings.

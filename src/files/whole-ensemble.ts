@@ -3,9 +3,9 @@ import { dirname, join } from 'node:path'
 import { Secret } from '../base/kernel/secret.ts'
 import { secretFile, type Deployment } from '../config/deployment/deployment.ts'
 import { everyMember, runningConfigurationsAt } from './server-files.ts'
-import { ownView } from './stage-files.ts'
 import { stageFilesAt } from './stage-folder.ts'
 import { UserFiles } from './user-files.ts'
+import { ownView } from '../config/deployment/server-view.ts'
 
 /**
  * A deployment with every container: those that mount the same zoo.cfg can still differ.

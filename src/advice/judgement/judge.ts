@@ -2,12 +2,12 @@
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
 import type { ValueChange } from '../../config/deployment/fix.ts'
 import { UNKNOWN_PRODUCTION, type Facts } from '../../config/production/production.ts'
-import type { ServerView } from '../../config/deployment/server-view.ts'
+import { type ServerView, ownView } from '../../config/deployment/server-view.ts'
 import { clearanceOf, type Clearance } from '../lint/edit-gate.ts'
 import { underOperator } from '../lint/forced-finding.ts'
 import { byHarm, compareHarms, isDanger, needsAttention } from '../lint/harm.ts'
 import type { LintFinding } from '../lint/lint-rule.ts'
-import { provisionOf, viewOf } from '../sizing/provision-of.ts'
+import { provisionOf } from '../sizing/provision-of.ts'
 import { PURGE_KEY, type Provision } from '../sizing/provision.ts'
 import { explains, isGrave, isSameFinding, problemOfFinding, type JudgedProblem, type SizeProblem } from './problem.ts'
 import { rulesOfChange, sizeProblems } from './size-problems.ts'
@@ -42,7 +42,7 @@ export function judge(
   { servers, findings, ignored }: JudgedFiles,
   { production: facts = {}, provision, incidents = [] }: JudgedFacts = {},
 ): Judgement {
-  const views = servers.map(viewOf)
+  const views = servers.map(ownView)
   const production = { ...UNKNOWN_PRODUCTION, ...facts }
   const today = provision ?? provisionOf(servers.length === 0 ? null : { servers }, production)
   const sizing = sizingOf(production, today, { gate: (edits) => clearanceUnlessIgnored(edits, views, today, ignored) })

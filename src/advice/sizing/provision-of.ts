@@ -1,10 +1,10 @@
 /** The resources of the servers, from the user's flags, files and the record of production, in that order. */
 import { Secret } from '../../base/kernel/secret.ts'
 import { GIB, MIB } from '../../base/kernel/units.ts'
-import { type Release, exactRelease, RELEASE_ASSUMED } from '../../config/catalogue/release.ts'
+import { type Release, exactRelease } from '../../config/catalogue/release.ts'
 import type { DeployedServer, Deployment } from '../../config/deployment/deployment.ts'
 import { forcedHeapShare } from '../../config/deployment/pod-owner.ts'
-import { ServerView } from '../../config/deployment/server-view.ts'
+import { ServerView, ownView } from '../../config/deployment/server-view.ts'
 import { ALL_KNOWN } from '../../config/catalogue/knowledge.ts'
 import type { Facts } from '../../config/production/production.ts'
 import { sharesMachine } from '../rollout/own-places.ts'
@@ -44,8 +44,8 @@ export function provisionOf(
   stated = NOTHING_STATED,
   statedRelease: Release | null = null,
 ): Provision {
-  const views = (deployment?.servers ?? [NEW_SERVER]).map(viewOf)
-  const [view = viewOf(NEW_SERVER)] = views
+  const views = (deployment?.servers ?? [NEW_SERVER]).map(ownView)
+  const [view = ownView(NEW_SERVER)] = views
   const members = deployment === null ? null : membersOf(view)
   const limitBytes = smallest(views.map(({ files }) => files.host?.memoryBytes ?? null))
   const memoryBytes = limitBytes ?? stated.memoryBytes ?? production.memoryBytes?.value ?? null
@@ -111,10 +111,6 @@ function highestOf(deployment: Pick<Deployment, 'servers'> | null): Provision['h
   return highest
 }
 
-export function viewOf(server: DeployedServer): ServerView {
-  return new ServerView(server, server.release ?? RELEASE_ASSUMED)
-}
-
 /** @returns null if the files do not tell them */
 export function membersOf(view: ServerView): { readonly voters: number; readonly observers: number } | null {
   const replicas = view.files.container?.replicaCount ?? 1
@@ -137,7 +133,7 @@ function countedLines(view: ServerView): ReturnType<typeof membersOf> {
 /** Voters and observers; null if the files do not tell them. */
 export function serverCountIn(deployment: Deployment | null): number | null {
   const [server] = deployment?.servers ?? []
-  const members = server === undefined ? null : membersOf(viewOf(server))
+  const members = server === undefined ? null : membersOf(ownView(server))
   return members === null ? null : members.voters + members.observers
 }
 

@@ -12,7 +12,7 @@ import type { Members } from '../zoocfg/members.ts'
 import { readProperties } from '../zoocfg/properties.ts'
 import type { Properties, PropertyEntry } from '../zoocfg/properties.ts'
 import { refusesOtherWords } from '../catalogue/strict-switches.ts'
-import { isBefore, isWithin } from '../catalogue/release.ts'
+import { isBefore, isWithin, RELEASE_ASSUMED } from '../catalogue/release.ts'
 import type { Release } from '../catalogue/release.ts'
 import { shownKey, shownProperty, shownValue } from '../zoocfg/secrets.ts'
 import type { ServerLine } from '../zoocfg/server-line.ts'
@@ -450,4 +450,8 @@ export function usedServerLine(value: string, release: Release): string {
 
 function settingsOf(lines: readonly Line[], release: Release): ReadonlyMap<string, Setting> {
   return new Map(lines.map(({ key, value }) => [key, { key, value: usedServerLine(value, release), where: '' }]))
+}
+
+export function ownView(server: DeployedServer): ServerView {
+  return new ServerView(server, server.release ?? RELEASE_ASSUMED)
 }

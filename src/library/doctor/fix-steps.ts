@@ -30,7 +30,7 @@ import { asAddresses } from '../plan/named-servers.ts'
 import { deploymentWith } from '../recommend/changed-deployment.ts'
 import type { DoctorFlags } from '../call/options.ts'
 import { changedRollout } from '../recommend/recommended-rollout.ts'
-import { viewOf } from '../../advice/sizing/provision-of.ts'
+import { ownView } from '../../config/deployment/server-view.ts'
 
 const OUTPUT_DEFAULT = 'zktune-fix'
 
@@ -90,7 +90,7 @@ export async function fixStepsOf(
         before.servers[0] ?? null,
       ),
     )
-  const views = before.servers.map(viewOf)
+  const views = before.servers.map(ownView)
   const cures = wanted.filter((change) => clearanceOf([change], views).kind === 'clear')
   const listed = [...decided.filter(({ key }) => !cures.some((cure) => cure.key === key)), ...cures]
   const held = wanted.map((change) => {

@@ -6,7 +6,7 @@ import type { ChangePlan } from '../../advice/rollout/change-plan.ts'
 import { idsOf } from '../../advice/rollout/ensemble.ts'
 import { statefulSetOf } from '../../advice/rollout/stateful-set.ts'
 import type { Handover, StageFolder, WrittenPlan } from '../../advice/rollout/written-plan.ts'
-import { viewOf } from '../../advice/sizing/provision-of.ts'
+import { ownView } from '../../config/deployment/server-view.ts'
 
 const WHY = 'the manifest does not show the settings that run in the pods'
 
@@ -31,7 +31,7 @@ export function managedRollout(
   changes: Handover['changes'],
 ): Pick<WrittenPlan, 'folders' | 'chart' | 'handover'> {
   const losesData = servers
-    .map(viewOf)
+    .map(ownView)
     .some((view) => ['dataDir', 'dataLogDir'].some((key) => isPersistent(view, view.written(key)) === false))
   const set = plan.kind === 'stages' && plan.stages.length > 0 ? statefulSetOf(plan) : null
   if (plan.kind !== 'stages' || set === null || losesData || isOperator(managed.owner))

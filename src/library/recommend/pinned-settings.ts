@@ -2,8 +2,6 @@
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { HIDDEN, publicInput } from '../../base/kernel/secret.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { ServerView } from '../../config/deployment/server-view.ts'
-import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import { isSetting, withAssignedFlags } from '../../plan/profiles/assignments.ts'
 import { isJvmKey } from '../../plan/model/jvm-options.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
@@ -14,6 +12,7 @@ import { shownPin } from '../../tools/recommend/space/search-space.ts'
 import { RECOMMEND_FLAGS } from '../call/flags/tune-flags.ts'
 import type { RecommendFlags } from '../call/options.ts'
 import { settingsOf } from '../../plan/model/plan-settings.ts'
+import { ownView } from '../../config/deployment/server-view.ts'
 
 /** A setting of `--set` is a pin, so that the recommended files have what the trials had. @throws InvalidInput */
 export function withAssignments(given: RecommendFlags): RecommendFlags {
@@ -50,7 +49,7 @@ export function pinnedChanges(
   plan: RunPlan,
   server: DeployedServer | null,
 ): RecommendTask['pinned'] {
-  const view = server === null ? null : new ServerView(server, server.release ?? RELEASE_DEFAULT)
+  const view = server === null ? null : ownView(server)
   const values = new Map(
     pin.map((text) => [text.slice(0, text.indexOf('=')).trim(), text.slice(text.indexOf('=') + 1).trim()]),
   )

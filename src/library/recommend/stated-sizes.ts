@@ -4,7 +4,8 @@ import { parseCount, parseSizeBytes } from '../../base/kernel/quantity.ts'
 import { MIB } from '../../base/kernel/units.ts'
 import { sizeText } from '../../base/text/numbers.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
-import { membersOf, viewOf, type StatedSizes } from '../../advice/sizing/provision-of.ts'
+import { membersOf, type StatedSizes } from '../../advice/sizing/provision-of.ts'
+import { ownView } from '../../config/deployment/server-view.ts'
 
 const SIZE_LIMITS = { min: 16 * MIB, max: 2 ** 50 }
 
@@ -41,7 +42,7 @@ export function statedSizes(flags: SizeFlags, deployment: Deployment | null, pro
       mend: `Remove ${where}, or specify the files that your servers use.`,
     })
   }
-  compare('--servers', stated.voters, membersOf(viewOf(server))?.voters ?? null, String)
+  compare('--servers', stated.voters, membersOf(ownView(server))?.voters ?? null, String)
   compare('--heap', stated.heapBytes, heap?.kind === 'known' ? heap.bytes : null, sizeText)
   compare('--memory', stated.memoryBytes, server.host?.memoryBytes ?? null, sizeText)
   return stated

@@ -2,7 +2,7 @@ import type { Problem } from '../../base/kernel/problems.ts'
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { keyOfProperty } from '../../config/catalogue/jvm-property.ts'
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { ServerView } from '../../config/deployment/server-view.ts'
+import { ServerView, ownView } from '../../config/deployment/server-view.ts'
 import type { LintFinding } from '../../advice/lint/lint-rule.ts'
 import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import { demandsTls } from '../../advice/lint/security/protection.ts'
@@ -90,7 +90,7 @@ export function deployedSettings(server: StartingServer): DeployedSettings {
     isSingleByDefault: true,
     logFolder: log === undefined ? null : { isOwn: log.value !== lines.get('dataDir')?.value, setting: log },
     requiredLogin: requiredLogin([...settings, ...options]),
-    demandsTls: demandsTls(new ServerView(server, server.release ?? RELEASE_DEFAULT)),
+    demandsTls: demandsTls(ownView(server)),
     unworkable: () => unworkable(server),
   }
 }

@@ -1,18 +1,17 @@
 /** The differences between the protection of the user's servers and that of a run. */
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { ServerView } from '../../config/deployment/server-view.ts'
-import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
 import { hasSasl, requiresCertificate } from '../../advice/lint/security/client-ports.ts'
 import { JAAS_KEY, loginMechanism, offersTls } from '../../advice/lint/security/protection.ts'
 import type { LocalFiles } from '../../advice/lint/security/risk-check.ts'
 import type { ProtectionGap, RunPlan } from '../model/plan.ts'
 import { withGaps } from '../gaps/plan-gaps.ts'
 import { protectionGap } from '../gaps/protection-gap.ts'
+import { ownView } from '../../config/deployment/server-view.ts'
 
 export function withProtectionGaps(plan: RunPlan, server: DeployedServer | null, local: LocalFiles): RunPlan {
   if (server === null) return plan
   const { tls, auth } = plan.clients
-  const view = new ServerView(server, server.release ?? RELEASE_DEFAULT)
+  const view = ownView(server)
   const hasPeerLogins = view.isTrue('quorum.auth.enableSasl')
   const mechanism = loginMechanism(view, local)
   const gaps: ProtectionGap[] = []

@@ -3,7 +3,7 @@ import { byExpiry, expiresSoon, expiryText } from '../../base/kernel/certificate
 import { storeDates } from '../../files/server-stores.ts'
 import type { Inputs } from '../inputs/read-inputs.ts'
 import type { Finding } from './finding.ts'
-import { viewOf } from '../../advice/sizing/provision-of.ts'
+import { ownView } from '../../config/deployment/server-view.ts'
 
 const STEPS = [
   'Renew the certificate, unless its file is new already.',
@@ -11,7 +11,7 @@ const STEPS = [
 ]
 
 export function certificateFindings({ certificates, deployments }: Inputs): readonly Finding[] {
-  const stored = deployments.flatMap(({ servers }) => servers.flatMap((server) => storeDates(viewOf(server))))
+  const stored = deployments.flatMap(({ servers }) => servers.flatMap((server) => storeDates(ownView(server))))
   const ending = [...certificates, ...stored].filter(expiresSoon).sort(byExpiry)
   const [first] = ending
   if (first === undefined) return []

@@ -1,7 +1,6 @@
 import { cpuLimitOf } from '../../config/deployment/cpu-limit.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
-import { ServerView } from '../../config/deployment/server-view.ts'
-import { RELEASE_DEFAULT } from '../../advice/lint/lint.ts'
+import { ServerView, ownView } from '../../config/deployment/server-view.ts'
 import type { DelayingValues, ExplainedLatency, PlacedValue } from '../../config/production/latency/cause.ts'
 import { explainLatency } from '../../config/production/latency/explain-latency.ts'
 import type { Observed } from '../../config/production/production.ts'
@@ -26,7 +25,7 @@ export function explainedLatency(
 
 function delayingValues(deployments: readonly Deployment[], shownPath: (path: string) => string): DelayingValues {
   const servers = deployments.flatMap((deployment) => deployment.servers)
-  const views = servers.map((server) => new ServerView(server, server.release ?? RELEASE_DEFAULT))
+  const views = servers.map(ownView)
   const placed = (key: string): PlacedValue | null => {
     const [first] = views.flatMap((view) => placedIn(view, key) ?? [])
     return first === undefined ? null : { ...first, file: shownPath(first.file) }

@@ -1,11 +1,11 @@
 /** The client port in the settings of pods. */
 import type { DeployedServer } from '../../config/deployment/deployment.ts'
-import { ownView } from '../../files/stage-files.ts'
 import { whyNotRunning, type PodEnsemble } from '../../harness/kubernetes/find-ensemble.ts'
 import { readInside } from '../../harness/kubernetes/pod-inside.ts'
 import type { ClusterReading } from '../../harness/kubernetes/read-cluster.ts'
 import { declaredClientPort } from '../../harness/kubernetes/server-container.ts'
 import { serverInside, serversInManifest } from './cluster-files.ts'
+import { ownView } from '../../config/deployment/server-view.ts'
 
 /** It looks into a pod only if no object tells the port. @returns null if the settings have no single one */
 export async function configuredPort(

@@ -5,9 +5,9 @@
 import { highest } from '../../base/kernel/amounts.ts'
 import { defaultNumber } from '../../config/catalogue/catalogue.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
-import { viewOf } from '../../advice/sizing/provision-of.ts'
 import { usedValue } from '../../advice/sizing/provision.ts'
 import type { ListedFile } from '../inputs/folder-listing.ts'
+import { ownView } from '../../config/deployment/server-view.ts'
 
 export interface LogSettings {
   /** Null: unknown. */
@@ -37,7 +37,7 @@ const ROUNDED_SHARE = 0.1
 export function logSettingsIn(deployment: Deployment | null): LogSettings {
   const [server] = deployment?.servers ?? []
   const bytesOf = (key: 'preAllocSize' | 'txnLogSizeLimitInKb'): number | null => {
-    const view = server && viewOf(server)
+    const view = server && ownView(server)
     if (view === undefined || view.setting(key).kind === 'unknown') return null
     const kib = usedValue(key, view.written(key), undefined) ?? 0
     return kib > 0 ? 1_024 * kib : null

@@ -18,7 +18,8 @@ import { htmlText } from '../../../src/report/document/html.ts'
 import { runCompare } from '../../../src/tools/compare/run-compare.ts'
 import { written } from '../../files/folder.ts'
 import { measured } from '../../harness/trial/simulated-trial.ts'
-import { provisionOf, viewOf } from '../../../src/advice/sizing/provision-of.ts'
+import { provisionOf } from '../../../src/advice/sizing/provision-of.ts'
+import { ownView } from '../../../src/config/deployment/server-view.ts'
 
 type Values = Readonly<Record<string, string | number>>
 
@@ -218,7 +219,7 @@ test.each([...new Set([...CALCULATED_KEYS, ...OF_DISK])])(
         signOf(demands.map(({ dailyBytes }) => dailyBytes)),
         signOf(demands.map(({ kept }) => (kept === null ? Infinity : kept.logsBytes + kept.snapshotsBytes))),
       ]).toEqual([written, space])
-      const [one, other] = deployments.flatMap(({ servers }) => servers.map(viewOf))
+      const [one, other] = deployments.flatMap(({ servers }) => servers.map(ownView))
       const secondsIn = (text: string | null): number =>
         Number(/[\d.]+/.exec(text ?? '')?.[0]) * (text?.includes('min') ? 60 : 1)
       const ofDiff = new Map(

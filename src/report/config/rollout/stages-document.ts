@@ -1,9 +1,7 @@
 /** A plan in short: its price first, then the steps of each stage. */
 import { hiddenInMessage } from '../../../base/kernel/secret.ts'
 import { instructionText, type Instruction } from '../../../config/catalogue/instruction.ts'
-import { RELEASE_ASSUMED } from '../../../config/catalogue/release.ts'
 import { undoText } from '../../../config/catalogue/undo.ts'
-import { ServerView } from '../../../config/deployment/server-view.ts'
 import { inUserWords } from '../../../config/deployment/user-format.ts'
 import type { ChangePlan, Hazard, Stage } from '../../../advice/rollout/change-plan.ts'
 import { HAZARD_LABELS, hazardsOf, planSummary } from '../../../advice/rollout/plan-summary.ts'
@@ -12,6 +10,7 @@ import { asWritten } from '../../../config/zoocfg/as-written.ts'
 import { group, indented, paragraph, titled, type Document } from '../../document/document.ts'
 import { strong } from '../../document/text.ts'
 import { numbered } from '../rollout-document.ts'
+import { ownView } from '../../../config/deployment/server-view.ts'
 
 /** @param hasOwnOrder false: another program restarts the servers, so the steps do not hold */
 export function stagesDocument(
@@ -37,7 +36,7 @@ export function stagesDocument(
 /** With the variables and options that the user's files have for the settings. */
 export function stageText(instruction: Instruction, { servers }: Stage): string {
   const source = (servers.find(({ side }) => side === 'after') ?? servers[0])?.source
-  const view = source && new ServerView(source, source.release ?? RELEASE_ASSUMED)
+  const view = source && ownView(source)
   return asWritten(hiddenInMessage(instructionText(view === undefined ? instruction : inUserWords(instruction, view))))
 }
 

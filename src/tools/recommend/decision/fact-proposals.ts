@@ -4,7 +4,7 @@ import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { DeployedServer, Deployment } from '../../../config/deployment/deployment.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { acceptedChanges, mustBeOffer, type Stance } from '../../../config/deployment/offer.ts'
-import { ServerView } from '../../../config/deployment/server-view.ts'
+import { ServerView, ownView } from '../../../config/deployment/server-view.ts'
 import { BUYS_TIME, HARD_LIMITS } from '../../../advice/sizing/hard-limits.ts'
 import type { SizeQuestion } from '../../../advice/judgement/sizes/advice.ts'
 import { sizeReason } from '../../../advice/judgement/sizes/size-reason.ts'
@@ -21,7 +21,6 @@ import { positionOf } from './position.ts'
 import { offerParts, proposalOf, type Proposal, type ProposalParts } from './proposal.ts'
 import { remedyParts } from './row-proposals.ts'
 import { targetParts } from './target-proposal.ts'
-import { viewOf } from '../../../advice/sizing/provision-of.ts'
 import { HEAP_KEY, PURGE_KEY } from '../../../advice/sizing/provision.ts'
 
 /** Without the sizes, which follow from the decision on the others. */
@@ -59,7 +58,7 @@ export function lintParts({ rule, key, from, to, why }: AppliedFix): ProposalPar
 
 /** A change reaches all servers, and the fix is made for the first one. */
 export function whyNotForAll({ key }: AppliedFix, deployment: Deployment | null): string | null {
-  const values = new Set(deployment?.servers.map((server) => viewOf(server).line(key)?.value))
+  const values = new Set(deployment?.servers.map((server) => ownView(server).line(key)?.value))
   return values.size > 1 ? 'your servers have different values; zktune lint shows the fix for each' : null
 }
 
@@ -145,7 +144,7 @@ function incidentFixParts(
     sized.some((each) => each.key === key && (key === PURGE_KEY || Number(each.to) >= Number(to)))
   const changes = trouble.changes.filter((change) => !isSized(change))
   if (server === null || changes.length === 0 || isOver || certainty === 'possible') return []
-  const objection = changes.flatMap((change) => whyNotRaised(change, viewOf(server)) ?? [])[0] ?? null
+  const objection = changes.flatMap((change) => whyNotRaised(change, ownView(server)) ?? [])[0] ?? null
   const gain = `zktune doctor suggests this change for "${title}". It may not remove the cause.`
   const question = `Are the other steps of zktune doctor not enough? ${[...new Set(changes.map(priceOfFix))].join(' ')}`
   return [

@@ -6,7 +6,7 @@ import { raisedConnectionLimit } from '../../../advice/sizing/connections.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
 import type { Proposal, ProposalParts } from './proposal.ts'
 import { settingsOf, type WrittenSettings } from '../../../plan/model/plan-settings.ts'
-import { viewOf } from '../../../advice/sizing/provision-of.ts'
+import { ownView } from '../../../config/deployment/server-view.ts'
 
 const TICK_DEFAULT_MS = defaultNumber('tickTime')
 /**
@@ -34,7 +34,7 @@ export function limitParts(
   limit: RaisedLimit,
   { server, sizing }: Pick<RecommendFacts, 'server' | 'sizing'>,
 ): ProposalParts {
-  const own = server === null ? null : viewOf(server).setting(limit.key)
+  const own = server === null ? null : ownView(server).setting(limit.key)
   const objections = [
     own?.kind === 'unknown' && `your value is unknown, because ${own.why}`,
     sizing.sizes.some(({ key }) => key === limit.key) &&

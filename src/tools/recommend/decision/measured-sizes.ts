@@ -1,10 +1,10 @@
 /** Trials on Apache ZooKeeper with the whole tree replace the calculated live heap and the size of a snapshot. */
 import { sharedLiveHeap, snapshotBytesIn, treeIn } from '../../../advice/sizing/demand.ts'
-import { viewOf } from '../../../advice/sizing/provision-of.ts'
 import type { Provision } from '../../../advice/sizing/provision.ts'
 import { hasLargeSnapshots } from '../../../plan/model/planned-cycle.ts'
 import type { RecommendFacts } from '../facts/recommend-facts.ts'
 import type { TrialResults } from './evidence.ts'
+import { ownView } from '../../../config/deployment/server-view.ts'
 
 export function withMeasuredSizes(
   { provision, sizing: { production }, server }: RecommendFacts,
@@ -15,7 +15,7 @@ export function withMeasuredSizes(
   if (!hasWholeTree || today?.survey === undefined || treeIn(production) === null) return provision
   const { 'heap.live': liveBytes, 'snapshot.size': snapshotBytes } = today.survey.metrics
   // Generated values do not compress like the user's.
-  const isCompressed = server !== null && viewOf(server).compressesSnapshots
+  const isCompressed = server !== null && ownView(server).compressesSnapshots
   return {
     ...provision,
     measured: {

@@ -3,7 +3,7 @@ import { findKnob } from '../../../config/catalogue/catalogue.ts'
 import type { DeployedServer } from '../../../config/deployment/deployment.ts'
 import type { Fix } from '../../../config/deployment/fix.ts'
 import { settingFix } from '../../../advice/rollout/setting-rollout.ts'
-import { viewOf } from '../../../advice/sizing/provision-of.ts'
+import { ownView } from '../../../config/deployment/server-view.ts'
 
 /** One difference between the user's deployment and the recommended one. Secrets are hidden. */
 export interface ListedChange {
@@ -22,7 +22,7 @@ export interface ProposedFix extends Fix, ListedChange {}
 
 /** @param server before the change; null: unknown */
 export function proposedFix(change: ListedChange, server: DeployedServer | null): ProposedFix {
-  return { ...plainChange(change), ...settingFix(change, server && viewOf(server)) }
+  return { ...plainChange(change), ...settingFix(change, server && ownView(server)) }
 }
 
 export function plainChange({ key, from, to, source, why }: ListedChange): ListedChange {

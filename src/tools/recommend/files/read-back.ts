@@ -13,10 +13,9 @@ import type { DeployedServer } from '../../../config/deployment/deployment.ts'
 import { optionName } from '../../../config/deployment/jvm-options.ts'
 import { limitValues } from '../../../config/deployment/limit-edits.ts'
 import { lacksPort } from '../../../config/deployment/port-edits.ts'
-import { ServerView } from '../../../config/deployment/server-view.ts'
+import { ServerView, ownView } from '../../../config/deployment/server-view.ts'
 import { isPersistent } from '../../../config/deployment/volumes.ts'
 import { hasMark } from '../../../advice/lint/checks-text.ts'
-import { RELEASE_DEFAULT } from '../../../advice/lint/lint.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import type { ListedChange } from '../facts/proposed-fix.ts'
 import { GC_THREADS, jvmValueOf } from '../facts/settings.ts'
@@ -39,8 +38,8 @@ export function unlistedDifferences(
   const clauses = before.flatMap((server, index) => {
     const changed = after[index]
     if (changed === undefined || after.length !== before.length) return ['the number of servers differs']
-    const old = viewOf(server)
-    const next = viewOf(changed)
+    const old = ownView(server)
+    const next = ownView(changed)
     // A new encoding of a shell file lets its options take effect, and so do corrected words.
     const keepsOptions =
       changes.every(({ key }) => fileWordsOf(key) === null) && !faultyEncodings(old).some((key) => keys.includes(key))
@@ -60,10 +59,6 @@ export function unlistedDifferences(
     ]
   })
   return [...new Set(clauses)]
-}
-
-function viewOf(server: DeployedServer): ServerView {
-  return new ServerView(server, server.release ?? RELEASE_DEFAULT)
 }
 
 /** Everything that zktune knows about a server, by the key of the change that may alter it. */

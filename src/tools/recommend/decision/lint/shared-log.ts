@@ -1,10 +1,9 @@
 /** A transaction log on the disk of the snapshots. No trial shows whether that matters, because it depends on the user's disks. */
 import type { DeployedServer } from '../../../../config/deployment/deployment.ts'
-import { ServerView } from '../../../../config/deployment/server-view.ts'
 import type { LintFinding } from '../../../../advice/lint/lint-rule.ts'
-import { RELEASE_DEFAULT } from '../../../../advice/lint/lint.ts'
 import type { Facts } from '../../../../config/production/production.ts'
 import { SLOW_SYNC_MS } from '../../../../config/signals/signal.ts'
+import { ownView } from '../../../../config/deployment/server-view.ts'
 
 export interface SharedLog {
   /** The folder of the log; null if its path is unknown, or is a path inside a container. */
@@ -27,7 +26,7 @@ export function sharedLogOf(
 ): SharedLog | null {
   if (server === null || !findings.some(({ rule }) => rule === 'log-dir-shared') || hasFastSyncs(production))
     return null
-  const view = new ServerView(server, server.release ?? RELEASE_DEFAULT)
+  const view = ownView(server)
   if (view.written('forceSync') === 'no') return null
   const path = view.written('dataLogDir') ?? view.written('dataDir') ?? ''
   const isPlain = server.container === undefined && /^[\w./-]+$/.test(path)
