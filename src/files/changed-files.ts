@@ -3,12 +3,11 @@ import { ZktuneError } from '../base/kernel/errors.ts'
 import type { Deployment } from '../config/deployment/deployment.ts'
 import { nextEdit } from '../config/deployment/edits.ts'
 import type { Change } from '../config/deployment/edits.ts'
-import { ServerView } from '../config/deployment/server-view.ts'
-import { RELEASE_DEFAULT } from '../advice/lint/lint.ts'
 import { editedBytes } from './edited-bytes.ts'
-import { STDIN } from './profile-files.ts'
-import { everyServer, readDeployment } from './server-files.ts'
+import { STDIN, whatIsAt } from './profile-files.ts'
+import { everyServer, readDeployment, runningConfigurationsAt } from './server-files.ts'
 import { besidePath, identityOf, UserFiles } from './user-files.ts'
+import { ownView } from '../config/deployment/server-view.ts'
 
 /** The texts are bytes, as latin1, and can hold secrets. */
 interface ChangedFile {
@@ -70,21 +69,23 @@ function apply(path: string, change: Change, files: UserFiles, edited: Map<strin
     beside: besidePath,
   }
   try {
-    let servers = everyServer(path, files)
-    for (const index of servers.keys()) {
-      for (let count = 0; ; count++) {
-        const server = servers[index]
-        if (server === undefined || count === EDITS_MAX) return NOT_EFFECTIVE
-        const edit = nextEdit(new ServerView(server, server.release ?? RELEASE_DEFAULT), change, access)
-        if (edit === null) break
-        if (edit.kind === 'impossible') return edit.why
-        const file = own(edit.file)
-        const bytes = edit.kind === 'bytes' ? edit.text : editedBytes(files.bytes(file)?.text ?? '', edit)
-        if (bytes === null) return `the changed text in ${edit.file} has bytes that are not valid UTF-8`
-        files.texts.set(identityOf(file), bytes)
-        edited.set(identityOf(file), file)
-        servers = everyServer(path, files)
-      }
+    // An edit reads back only its own part of a folder, or the time would grow with the square of the servers.
+    for (const part of whatIsAt(path) === 'folder' ? runningConfigurationsAt(path) : [path]) {
+      let servers = everyServer(part, files)
+      for (const index of servers.keys())
+        for (let count = 0; ; count++) {
+          const server = servers[index]
+          if (server === undefined || count === EDITS_MAX) return NOT_EFFECTIVE
+          const edit = nextEdit(ownView(server), change, access)
+          if (edit === null) break
+          if (edit.kind === 'impossible') return edit.why
+          const file = own(edit.file)
+          const bytes = edit.kind === 'bytes' ? edit.text : editedBytes(files.bytes(file)?.text ?? '', edit)
+          if (bytes === null) return `the changed text in ${edit.file} has bytes that are not valid UTF-8`
+          files.texts.set(identityOf(file), bytes)
+          edited.set(identityOf(file), file)
+          servers = everyServer(part, files)
+        }
     }
     return null
   } catch (error) {

@@ -5,13 +5,13 @@ import os from 'node:os'
 const HOSTS_FILE = '/etc/hosts'
 
 /** Whether a host in a server list is this machine: by address, by host name, or by a name in /etc/hosts. Asks no DNS server. */
-export function isOwnName(host: string, own: ReadonlySet<string> = ownNames()): boolean {
+export function isOwnName(host: string, own: ReadonlySet<string>): boolean {
   const name = host.toLowerCase().replace(/\.$/, '')
   return ['localhost', '::1', '::', '0.0.0.0'].includes(name) || name.startsWith('127.') || own.has(name)
 }
 
 /** In lower case, without those of the loopback interface. */
-function ownNames(): ReadonlySet<string> {
+export function ownNames(): ReadonlySet<string> {
   const addresses = Object.values(os.networkInterfaces()).flatMap((all) => all ?? [])
   const own = new Set(addresses.map(({ address }) => address.toLowerCase()))
   const hostName = os.hostname().toLowerCase()

@@ -7,7 +7,7 @@ import { noFindings } from '../config/zoocfg/findings.ts'
 import { readMembers } from '../config/zoocfg/members.ts'
 import { readZooCfg } from '../config/zoocfg/zoo-cfg.ts'
 import { ifReadable } from './optional-file.ts'
-import { isOwnName } from './own-names.ts'
+import { isOwnName, ownNames } from './own-names.ts'
 
 /** The packages of Debian, Red Hat, Confluent and Homebrew. Each creates its dataDir, also if no server ever runs. */
 const INSTALLED = [
@@ -33,7 +33,8 @@ export function whyElsewhere(
   const { servers } = readMembers(readZooCfg('zoo.cfg', list).settings, noFindings())
   const hosts = servers.flatMap(({ endpoints }) => endpoints.map(({ host }) => host))
   const named = hosts.length > 0 || clientAddress === null ? hosts : [clientAddress]
-  const own = named.filter((host) => isOwnName(host))
+  const names = ownNames()
+  const own = named.filter((host) => isOwnName(host, names))
   if (named.length > 0 && own.length === 0) return 'no server line names this machine'
   // Every machine has the loopback and wildcard addresses.
   if (own.some((host) => !isOwnName(host, new Set()))) return null
