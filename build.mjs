@@ -68,7 +68,11 @@ async function bundle() {
     })
   // Together, they would share many small chunks.
   for (const name of BUNDLED) await program(name, [])
-  await program(COMMAND_LINE, [ownUrls(), lazyPackages(), leftOut(new RegExp(`/run-(${Object.keys(ALONE).join('|')})\\.ts$`))])
+  await program(COMMAND_LINE, [
+    ownUrls(),
+    lazyPackages(),
+    leftOut(new RegExp(`/run-(${Object.keys(ALONE).join('|')})\\.ts$`)),
+  ])
   for (const [name, folder] of Object.entries(ALONE)) {
     const others = new RegExp(`^(\\.\\./\\w+/(?!${name}-)|\\./)\\w+-(command|run|advice)\\.ts$`)
     const command = absolute(`src/cli/${folder}/${name}-command.ts`)

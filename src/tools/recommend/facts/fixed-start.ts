@@ -36,9 +36,9 @@ interface FixedStart {
 export function fixedStart(server: DeployedServer, release: Release, ignored: readonly string[] = []): FixedStart {
   const view = new ServerView(server, release)
   const text = server.text.reveal()
-  const { knowledge } = server
+  const { file, knowledge } = server
   const findingsOf = (lines: string): readonly TypedFinding[] =>
-    lintConclusions([{ file: server.file, text: new Secret(lines), knowledge }], release, [], (_, { fix }) => fix !== undefined).findings
+    lintConclusions([{ file, text: new Secret(lines), knowledge }], release, [], (_, { fix }) => Boolean(fix)).findings
   const fixOf = (finding: TypedFinding): LineEdit | null => {
     const { fix } = finding
     return fix === null || ignored.includes(finding.rule) || activatesValue(finding) || !isClear(finding, view)
