@@ -1,6 +1,6 @@
 import { cpuLimitOf } from '../../config/deployment/cpu-limit.ts'
 import type { Deployment } from '../../config/deployment/deployment.ts'
-import { ServerView, ownView } from '../../config/deployment/server-view.ts'
+import { ownView, type ServerView } from '../../config/deployment/server-view.ts'
 import type { DelayingValues, ExplainedLatency, PlacedValue } from '../../config/production/latency/cause.ts'
 import { explainLatency } from '../../config/production/latency/explain-latency.ts'
 import type { Observed } from '../../config/production/production.ts'
