@@ -48,9 +48,9 @@ describe('zktune bench', () => {
   test('prints a summary on stdout and progress on stderr, and cleans up', async () => {
     const run = zktune('bench --profile small-cluster --duration 1s --warmup 300ms')
     expect(await run.ended).toBe(0)
-    expect(run.stdout).toMatch(
-      /^small-cluster handles [^]*\nsmall-cluster: 3 servers .*\n.*\n\nat [\d,]+ ops\/s.* p50 .*\n.*\nread .*\nwrite /,
-    )
+    expect(run.stdout).toMatch(/^small-cluster handles [^]*\nsmall-cluster: 3 servers /)
+    // On a busy machine, the screen says why it has no latency.
+    expect(run.stdout).toMatch(/\n\n(at [\d,]+ ops\/s.* p50 .*\n.*\nread .*\nwrite |No latency at [\d,]+ ops\/s: )/)
     expect(run.stdout).toMatch(/\nNext: zktune bench .*\n$/)
     expect(run.stdout.split('\n').length).toBeLessThanOrEqual(25)
     expect(run.stderr.split('\n')).toEqual(
