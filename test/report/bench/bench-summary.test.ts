@@ -184,17 +184,18 @@ test.each([
   ['shared-cores', 'requests waited for the cores of this machine'],
   ['cpu-limit', 'the servers reached their CPU limit'],
 ] as const)('prints no latency that %s distorts, and says why', (mark, why) => {
-  const text = summaryOf(resultWith([CAPACITY, { ...OPEN, latencyMarks: { p50: mark, p99: mark } }]))
+  const breakdown = { phase: OPEN.name, write: { meanMs: 2, stagesMs: null } } as NonNullable<BenchResult['breakdown']>
+  const text = summaryOf(resultWith([CAPACITY, { ...OPEN, latencyMarks: { p50: mark, p99: mark } }], { breakdown }))
   expect(text.replaceAll(/\s+/g, ' ')).toContain(why)
-  expect(summaryOf(resultWith([CAPACITY, OPEN]))).toMatch(/ takes .* ms/)
+  expect(summaryOf(resultWith([CAPACITY, OPEN], { breakdown }))).toMatch(/ takes .* ms[^]*Mean write +2/)
   expect(text).not.toMatch(/\d ms/)
 })
 
-test('the next command halves a rate whose latency is withheld', () => {
+test.each(['shared-cores', 'cpu-limit'] as const)('the next command halves a rate with the mark %s', (mark) => {
   const plan = { ...RESULT.plan, workload: { ...RESULT.plan.workload, ratePerSecond: 3_000 } }
   const load = { kind: 'open', ratePerSecond: 3_000, arrivals: 'poisson' } as const
   const nextAfter = (phase: typeof OPEN) => nextCommand(resultWith([phase], { plan: { ...plan, load } }))
-  expect(nextAfter({ ...OPEN, latencyMarks: { p50: 'shared-cores', p99: 'shared-cores' } })).toContain('--rate 1500')
+  expect(nextAfter({ ...OPEN, latencyMarks: { p50: mark, p99: mark } })).toContain('--rate 1500')
   expect(nextAfter(OPEN)).not.toContain('--rate 1500')
 })
 
