@@ -60,9 +60,9 @@ export function dependsOnLog(name: CostName, { engine }: Pick<RunPlan, 'engine'>
 
 /** Without the latencies over a snapshot cycle, which have their own condition: see `usualCycleCosts`. */
 export function possibleCosts(plan: RunPlan): readonly CostName[] {
-  return COSTS.filter((cost) => obstacleOf(cost, plan) === null && !CYCLE_COSTS.includes(cost.name)).map(
-    ({ name }) => name,
-  )
+  // The requests of a copy only resemble those of production, and can take a third more CPU time.
+  const omitted = [...CYCLE_COSTS, ...((plan.production?.inputs.length ?? 0) > 0 ? ['cpu.perRequest'] : [])]
+  return COSTS.flatMap((cost) => (obstacleOf(cost, plan) === null && !omitted.includes(cost.name) ? cost.name : []))
 }
 
 /**

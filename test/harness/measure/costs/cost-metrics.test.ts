@@ -75,9 +75,9 @@ describe('what a plan can measure', () => {
     expect(possibleCosts({ ...AT_RATE, voters: 1 })).toContain('restart.withData')
   })
 
-  test('--from asks for all costs, unless --no-costs is given', () => {
+  test('--from asks for all costs but the CPU time, unless --no-costs is given', () => {
     const from = { ...AT_RATE, production: { ...UNKNOWN_PRODUCTION, inputs: ['mntr.txt'] } }
-    expect(costsForFlag(undefined, from)).toHaveLength(COSTS.length - CYCLE_COSTS.length)
+    expect(costsForFlag(undefined, from)).toEqual(possibleCosts(AT_RATE).filter((name) => name !== 'cpu.perRequest'))
     expect([costsForFlag(false, from), costsForFlag(undefined, AT_RATE)]).toEqual([[], []])
   })
 })
