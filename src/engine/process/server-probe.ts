@@ -5,8 +5,9 @@ import { runInNewContext } from 'node:vm'
 /**
  * - `live-heap`: bytes in use after a full collection
  * - `snapshot`: writes one; its duration in milliseconds
+ * - `age-heap`: gives a new JVM the heap of one that has run for long; 0. Only for Apache ZooKeeper
  */
-export type ProbeKind = 'live-heap' | 'snapshot'
+export type ProbeKind = 'live-heap' | 'snapshot' | 'age-heap'
 
 /** Includes buffers, which hold large values and the recent log outside the JavaScript heap. */
 export function liveHeapBytes(): number {

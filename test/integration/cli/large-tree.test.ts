@@ -1,5 +1,8 @@
-/** A tree whose snapshots are large enough to delay requests, on the built-in engine. */
-import { expect, test } from 'vitest'
+/** A tree whose snapshots are large enough to delay requests. */
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { costsOf } from '../../../src/harness/measure/result/metric.ts'
 import { zktune } from '../../cli/zktune.ts'
@@ -29,6 +32,32 @@ test(
     // A server draws its limit from 500 to 1,000 writes, and half of the requests write.
     expect(cycle?.intervalMs).toBeGreaterThan(1_200)
     expect(cycle?.intervalMs).toBeLessThan(1_800)
+  },
+  TIMEOUT_MS,
+)
+
+test(
+  'ages the heap of Apache before it times a snapshot',
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'aged-heap-'))
+    vi.stubEnv('TMPDIR', folder)
+    onTestFinished(() => {
+      vi.unstubAllEnvs()
+      rmSync(folder, { recursive: true, force: true })
+    })
+    const servers = ['--engine', 'apache', '--servers', '1', '--heap', '256MiB', '--keep']
+    const { code } = await zktune(
+      'bench',
+      ...servers,
+      ...LOAD,
+      '--duration',
+      '200ms',
+      '--threshold',
+      'snapshot.duration<1h',
+    )
+    expect(code).toBe(0)
+    const log = readdirSync(folder, { recursive: true, encoding: 'utf8' }).find((path) => path.endsWith('gc.log'))
+    expect(readFileSync(join(folder, log ?? ''), 'utf8')).toMatch(/Pause Full \(System\.gc\(\)\)[^]*Pause Young/)
   },
   TIMEOUT_MS,
 )

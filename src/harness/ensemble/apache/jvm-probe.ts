@@ -12,7 +12,9 @@ const ANSWER = 'server-probe.txt'
  * @param folder the working directory of the JVM
  */
 export function probeJvm(jvm: AttachedJvm, folder: string, kind: ProbeKind): Promise<number> {
-  return kind === 'live-heap' ? liveHeapBytes(jvm) : snapshotMs(jvm, folder)
+  if (kind === 'live-heap') return liveHeapBytes(jvm)
+  writeFileSync(join(folder, JAR), Buffer.from(SERVER_PROBE_JAR, 'base64'))
+  return kind === 'snapshot' ? snapshotMs(jvm, folder) : askJvm(jvm, 'load', 'instrument', 'false', JAR).then(() => 0)
 }
 
 /** The sum of all reachable objects. Unlike the heap in use, it does not depend on how far a collector compacts. */
@@ -23,7 +25,6 @@ async function liveHeapBytes(jvm: AttachedJvm): Promise<number> {
 }
 
 async function snapshotMs(jvm: AttachedJvm, folder: string): Promise<number> {
-  writeFileSync(join(folder, JAR), Buffer.from(SERVER_PROBE_JAR, 'base64'))
   const answer = join(folder, ANSWER)
   writeFileSync(answer, '')
   // The paths are relative, because one with `=` would break the argument.

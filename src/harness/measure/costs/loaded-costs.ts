@@ -29,7 +29,10 @@ interface CostLoad {
 
 const MEMORY_WATCH_MS = 1_000
 const SLOWDOWN_UNDER_LOAD_MAX = 5
-const OF_SNAPSHOT: readonly CostName[] = ['snapshot.size', 'snapshot.duration', 'snapshot.latency']
+const TIMES_OF_SNAPSHOT: readonly CostName[] = ['snapshot.duration', 'snapshot.latency']
+const OF_SNAPSHOT: readonly CostName[] = ['snapshot.size', ...TIMES_OF_SNAPSHOT]
+/** A server writes one at its start. */
+const COLD_SNAPSHOTS = 2
 const OF_DISK: readonly CostName[] = ['disk.writtenPerDay', 'disk.space', 'snapshot.perDay']
 /** A snapshot is part of the peak of the memory. */
 const WITH_SNAPSHOT: readonly CostName[] = ['memory.peak', ...OF_SNAPSHOT, ...OF_DISK]
@@ -66,36 +69,38 @@ export class LoadedCosts implements AsyncDisposable {
   /** Call it after the measured phases. @throws ZktuneError ServerFailed, Timeout or Interrupted */
   async measure({ pool, load, shownLoad, effort, onPhase, signal }: CostLoad): Promise<readonly CostResult[]> {
     const costs: CostResult[] = []
-    if (shownLoad !== null && this.#names.some((name) => CYCLE_COSTS.includes(name))) {
-      onPhase(CYCLE_PHASE)
-      const servers = { plan: this.#plan, ensemble: this.#ensemble, control: this.#control }
-      costs.push(
-        ...(await measureCycle({
-          ...servers,
-          pool,
-          load: shownLoad,
-          effort: cycleEffortOf(this.#names, effort),
-          signal,
-        })),
-      )
-    }
-    const { leader } = await settledServers(this.#ensemble, signal)
-    let snapshot: ForcedSnapshot | null = null
-    if (this.#names.some((name) => WITH_SNAPSHOT.includes(name))) {
+    const takeSnapshot = async (): Promise<ForcedSnapshot> => {
       const name = 'writing a snapshot'
       onPhase(name)
-      const under = this.#needsOnlySize(load) ? null : { pool, phase: { name, load } }
-      snapshot = await forceSnapshot(this.#control, leader, under, signal)
-      costs.push(...snapshotCosts(snapshot, load.kind === 'open' ? load.ratePerSecond : null))
+      const { leader } = await settledServers(this.#ensemble, signal)
+      return forceSnapshot(
+        this.#control,
+        leader,
+        this.#needsOnlySize(load) ? null : { pool, phase: { name, load } },
+        signal,
+      )
     }
+    // Ageing a heap would raise the peak of the memory.
+    let snapshot = this.#memory && (await takeSnapshot())
     if (this.#memory !== null) costs.push(await peakMemory(this.#memory))
+    const hasCycle = shownLoad !== null && this.#wants(CYCLE_COSTS)
+    const hasLargeTimes = this.#wants(TIMES_OF_SNAPSHOT) && hasLargeSnapshots(this.#plan)
+    if (hasCycle) onPhase(CYCLE_PHASE)
+    if (this.#plan.engine === 'apache' && (hasCycle || hasLargeTimes)) await this.#ageServers(signal)
+    if (hasCycle) {
+      const servers = { plan: this.#plan, ensemble: this.#ensemble, control: this.#control }
+      const run = { ...servers, pool, load: shownLoad, effort: cycleEffortOf(this.#names, effort), signal }
+      costs.push(...(await measureCycle(run)))
+    }
+    if (hasLargeTimes || (snapshot === null && this.#wants(WITH_SNAPSHOT))) snapshot = await takeSnapshot()
+    if (snapshot !== null) costs.push(...snapshotCosts(snapshot, load.kind === 'open' ? load.ratePerSecond : null))
     if (this.#names.includes('heap.live')) {
       const name = 'measuring the live heap'
       onPhase(name)
       await fillRecentTransactions(this.#plan, pool, name)
       costs.push(await this.#liveHeap(signal))
     }
-    const hasDisk = this.#names.some((name) => OF_DISK.includes(name))
+    const hasDisk = this.#wants(OF_DISK)
     if (hasDisk || this.#names.some((name) => dependsOnLog(name, this.#plan))) {
       const name = 'measuring the log'
       onPhase(name)
@@ -108,6 +113,23 @@ export class LoadedCosts implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#memory?.[Symbol.asyncDispose]()
+  }
+
+  #wants(costs: readonly CostName[]): boolean {
+    return costs.some((name) => this.#names.includes(name))
+  }
+
+  /**
+   * In a new JVM, the code of a snapshot is not compiled, each young collection copies the tree, and the first use of each page is slow.
+   * A server in production has none of these delays. One collects after the other, so that the others keep their quorum.
+   */
+  async #ageServers(signal: AbortSignal): Promise<void> {
+    const { leader, followers } = await settledServers(this.#ensemble, signal)
+    const written = (await this.#ensemble.events()).filter(({ kind }) => kind === 'snapshot')
+    const servers = [leader, ...followers]
+    for (const id of servers) await untilAborted(this.#control.probe(id, 'age-heap'), signal)
+    const cold = servers.filter((id) => written.filter(({ server }) => server === id).length < COLD_SNAPSHOTS)
+    await untilAborted(Promise.all(cold.map((id) => this.#control.probe(id, 'snapshot'))), signal)
   }
 
   /** Under load a large snapshot takes several times as long. That changes the disk usage only if it lasts until the next one is due. */

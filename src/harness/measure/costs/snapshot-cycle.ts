@@ -32,7 +32,6 @@ import {
 } from '../../../plan/model/planned-cycle.ts'
 import { cycleOf, delaysUntilMs, latencyWhere, TAIL_MS, type RecordedSnapshot } from './cycle-of.ts'
 import { LEAD_MS, snapshotUnderLoad } from './forced-snapshot.ts'
-import { untilAborted } from '../../../base/io/until-aborted.ts'
 
 interface CycleRun {
   readonly plan: RunPlan
@@ -72,8 +71,6 @@ const RUN_SNAPSHOTS = { each: 2, max: 6 }
 const RUN_SHARE_MIN = 0.005
 /** From this use of the cores on, a snapshot has to share its core with the load. */
 const BUSY_CORES_SHARE = 0.75
-/** A server writes one at its start. */
-const COLD_SNAPSHOTS = 2
 const INTERVAL_MS = 100
 const REPORTED = ['p50', 'p99', 'p999'] as const
 
@@ -108,8 +105,6 @@ export function cycleMethod(plan: RunPlan, intervalMs: number, effort: CycleEffo
 export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]> {
   const { plan, ensemble, control, load, signal } = run
   const { leader, followers } = await settledServers(ensemble, signal)
-  const isForced = 'snapshots' in cycleMethod(plan, plannedIntervalMs(plan) ?? 0, run.effort)
-  if (isForced && plan.engine === 'apache') await warmSnapshotCode(run, [leader, ...followers])
   // An earlier snapshot must not delay the requests between snapshots.
   for (const server of [leader, ...followers]) await control.flushSnapshots(server)
   const recording = new CycleRecording(run)
@@ -138,13 +133,6 @@ export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]
     if (costs !== null) return costs
     await recording.load(BETWEEN_MS)
   }
-}
-
-/** The first snapshots of a JVM run before their code is compiled, and take half as long again as those of production. */
-async function warmSnapshotCode({ ensemble, control, signal }: CycleRun, servers: readonly number[]): Promise<void> {
-  const written = (await ensemble.events()).filter(({ kind }) => kind === 'snapshot')
-  const cold = servers.filter((id) => written.filter(({ server }) => server === id).length < COLD_SNAPSHOTS)
-  await untilAborted(Promise.all(cold.map((server) => control.probe(server, 'snapshot'))), signal)
 }
 
 function missing(problem: string): readonly CostResult[] {
