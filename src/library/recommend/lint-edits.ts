@@ -14,6 +14,8 @@ import type { LintEdit } from '../../tools/recommend/facts/recommend-facts.ts'
 import { jvmValueOf } from '../../tools/recommend/facts/settings.ts'
 import { findingsIn } from '../config/lint-findings.ts'
 import { deploymentWith } from './changed-deployment.ts'
+import { NO_LOG_GAP } from '../../advice/judgement/sizes/cures.ts'
+import { exposesLogGap } from '../../advice/releases/log-gap.ts'
 
 /** Each try reads the files several times. Further findings stay with the user. */
 const TRIED_EDITS_MAX = 40
@@ -38,8 +40,12 @@ export function lintEditsIn(
     if (changed === null || changed.byHand.some(({ advice }) => advice === undefined)) return false
     const left = findingsIn(changed.after, release).filter(needsAttention)
     const added = left.filter(({ rule, key }) => !all.some((each) => each.rule === rule && each.key === key))
-    // An error hides the findings that rest on its value.
-    return !left.some((each) => isSameFinding(each, own)) && !added.some((each) => !needsRepair(own) || isDanger(each))
+    // An error hides the findings that rest on its value. The sizes find today's gap in the log all the same, and close it.
+    const isNewDanger = (each: TypedFinding): boolean =>
+      isDanger(each) && !(each.rule === NO_LOG_GAP.name && views.some(exposesLogGap))
+    return (
+      !left.some((each) => isSameFinding(each, own)) && !added.some((each) => !needsRepair(own) || isNewDanger(each))
+    )
   }
   return [...byEdits.values()].slice(0, TRIED_EDITS_MAX).flatMap((findings) => {
     const candidates = candidatesOf(findings[0].typedFix.edits ?? {}, views)
