@@ -45,7 +45,7 @@ async function expectSameInDiff(ensemble: Ensemble, config: string, problems: re
   expect([...new Set(rules)].sort()).toEqual(rulesOf(problems.filter(({ source }) => source === 'files')).sort())
 }
 
-async function expectSameHeapInBench(words: string[], { shortages = [], sizes }: QuickRecommendation): Promise<void> {
+async function expectSameHeapInBench(words: string[], { problems, sizes }: QuickRecommendation): Promise<void> {
   const plan = await json<{ remarks?: { what: string }[]; state?: { scale?: unknown } }>(
     'bench',
     ...words,
@@ -54,7 +54,7 @@ async function expectSameHeapInBench(words: string[], { shortages = [], sizes }:
     'apache',
   )
   if (plan.state?.scale !== undefined || sizes.find(({ key }) => key === 'jvm.heapMiB')?.today === null) return
-  const isShort = shortages.some(({ key, filler }) => key === 'jvm.heapMiB' && filler !== 'catch-up')
+  const isShort = problems.some(({ key, filler = 'catch-up' }) => key === 'jvm.heapMiB' && filler !== 'catch-up')
   expect((plan.remarks ?? []).some(({ what }) => what.includes('too small for the test data'))).toBe(isShort)
 }
 

@@ -75,8 +75,9 @@ export function merged(
   { liveHeapBytes, production }: Sizing,
 ): readonly JudgedProblem[] {
   const hasFacts = liveHeapBytes !== null || production.writesPerSecond !== undefined
+  const sizedFor = ({ rule }: JudgedProblem): SizeProblem | undefined => ofSizes.find((each) => each.rule === rule)
   const refined = ofFiles.map((problem) => {
-    const sized = ofSizes.find(({ rule }) => rule === problem.rule)
+    const sized = sizedFor(problem)
     if (sized === undefined) return problem
     const title =
       (sized.harm === 'runs-out' || sized.key === PURGE_KEY) && !isDanger(problem) ? sized.title : problem.title
@@ -85,10 +86,11 @@ export function merged(
       title,
       key: problem.key ?? sized.key,
       fixes: sized.fixes,
+      ...(sized.filler && { filler: sized.filler }),
       ...(hasFacts && { mend: sized.mend }),
     }
   })
-  return [...refined, ...ofSizes.filter(({ rule }) => !ofFiles.some((each) => each.rule === rule))]
+  return [...refined, ...ofSizes.filter((sized) => !ofFiles.some((problem) => sizedFor(problem) === sized))]
 }
 
 /** An incident goes before each problem that harms no more. One that is over, or only a risk, goes before those that are not grave. */

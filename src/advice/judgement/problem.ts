@@ -4,6 +4,7 @@ import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { HARM_TEXTS, harmOf, isDanger, type Harm } from '../lint/harm.ts'
 import type { LintFinding } from '../lint/lint-rule.ts'
 import type { SizedKey } from '../sizing/provision.ts'
+import type { Filler } from './filler.ts'
 
 export interface JudgedProblem extends Pick<LintFinding, 'rule' | 'severity' | 'message' | 'effect' | 'mend'> {
   /** `files`: `lint` reports it too. `sizes`: it follows from the data and the load. `incident`: logs or metrics show it, and `rule` is its kind. */
@@ -20,6 +21,8 @@ export interface JudgedProblem extends Pick<LintFinding, 'rule' | 'severity' | '
   readonly line?: number
   /** The setting or the size at fault; null: no single one. */
   readonly key: string | null
+  /** Only for a heap or a volume that is too small. */
+  readonly filler?: Filler
   /** The calculated ways out, the best first. Empty: `mend` has the only one. */
   readonly fixes: readonly ProblemFix[]
 }
@@ -28,6 +31,22 @@ export interface ProblemFix {
   readonly changes: readonly ValueChange[]
   /** The names for `--accept`; empty: the changes need no consent. */
   readonly accept: readonly string[]
+  /** Only for settings in place of more hardware. */
+  readonly outcome?: FixOutcome
+}
+
+/** The heap or volume of a problem, judged again with its fix. */
+export interface FixOutcome {
+  /** A noun phrase for each name in `accept`. */
+  readonly labels: readonly string[]
+  /** The servers need no more hardware. */
+  readonly isEnough: boolean
+  /** The contents, without a margin. */
+  readonly usedBytes: number
+  /** The needed size, in the unit of its key. */
+  readonly calculated: number | null
+  /** On today's size. `unknown`: it rests on an assumed fact, so no text may call it enough. */
+  readonly verdict: 'too-small' | 'enough' | 'larger-than-needed' | 'unknown'
 }
 
 export type SizeProblem = JudgedProblem & { readonly key: SizedKey }
@@ -86,6 +105,17 @@ export function isAmong(
 /** The servers of an ensemble often have the same finding, each in its own line. */
 export function isSameFinding(one: Pick<LintFinding, 'rule' | 'message'>, other: typeof one): boolean {
   return one.rule === other.rule && one.message === other.message
+}
+
+/** The fixes that wait for `--accept` and save hardware, each with the size at fault. */
+export function awaitedFixes(
+  problems: readonly JudgedProblem[],
+): readonly (Required<ProblemFix> & { readonly key: string })[] {
+  const all = problems.flatMap(({ key, fixes }) =>
+    fixes.flatMap(({ outcome, ...fix }) => (key === null || outcome === undefined ? [] : { ...fix, outcome, key })),
+  )
+  // The files of each server can have their own problem with the same size.
+  return [...new Map(all.map((fix) => [fix.key, fix])).values()]
 }
 
 /** Whether the problem is the size that has run out in the incident. */

@@ -26,9 +26,9 @@ import type { ProblemFix, SizeProblem } from './problem.ts'
 import { shortageTitle } from './shortage-title.ts'
 import type { CalculatedSize } from './sizes/advice.ts'
 import { NO_LOG_GAP, SNAPSHOT_CATCH_UP } from './sizes/cures.ts'
-import { memoryShortage } from './sizes/memory-shortage.ts'
 import { sizeName, sizeValue } from './sizes/size-text.ts'
 import type { Sizing } from './sizes/sizing.ts'
+import { moreMemoryMiB } from './sizes/larger-sizes.ts'
 
 const RULES_OF_SIZES: Readonly<Partial<Record<SizedKey, string>>> = {
   [HEAP_KEY]: 'heap-too-small',
@@ -77,7 +77,7 @@ const CURED: readonly {
 /** @param view for the names that a container gives to settings; null: there are no files */
 export function sizeProblems(sizing: Sizing, view: ServerView | null): readonly SizeProblem[] {
   const problemOf = (
-    parts: Pick<SizeProblem, 'rule' | 'key' | 'title' | 'effect' | 'fixes' | 'assumption'>,
+    parts: Pick<SizeProblem, 'rule' | 'key' | 'title' | 'effect' | 'fixes' | 'assumption' | 'filler'>,
   ): SizeProblem => {
     const finding = { ...parts, severity: 'warning', message: parts.title } as const
     return { ...finding, source: 'sizes', harm: harmOf(finding), mend: mendOf(parts.fixes, view) }
@@ -85,7 +85,7 @@ export function sizeProblems(sizing: Sizing, view: ServerView | null): readonly 
   const ofSizes = sizing.sizes
     .filter((size) => isShort(size, sizing))
     .flatMap((size) => {
-      const { key, today, why } = size
+      const { key, today, why, filler } = size
       const rule = ruleOf(key, today)
       if (rule === undefined) return []
       const assumption = assumptionOf(size, sizing)
@@ -96,6 +96,7 @@ export function sizeProblems(sizing: Sizing, view: ServerView | null): readonly 
         effect: why,
         fixes: fixesOf(size, sizing),
         ...(assumption && { assumption }),
+        ...(filler && { filler }),
       })
     })
   const ofCures = CURED.flatMap(({ name, ...parts }) => {
@@ -120,12 +121,10 @@ function ruleOf(key: SizedKey, today: number | null): string | undefined {
   return (today ?? 0) > 0 ? 'purge-interval-long' : 'autopurge-disabled'
 }
 
-function isShort({ key, today, verdict, proposal }: CalculatedSize, sizing: Sizing): boolean {
-  const { sizes, shortages = [], offers, recommended } = sizing
-  const shortage = shortages.find((each) => each.key === key)
+function isShort({ key, today, verdict, proposal, filler, cure }: CalculatedSize, sizing: Sizing): boolean {
+  const { sizes, offers, recommended } = sizing
   // New servers get the size that they need.
-  if (shortage !== undefined)
-    return today !== null || shortage.awaited !== null || offers.some(({ name }) => name === proposal)
+  if (filler !== undefined) return today !== null || cure !== undefined || offers.some(({ name }) => name === proposal)
   // A single server is a choice, and the memory for a larger heap is a part of that heap's fix.
   if (key === 'size') return verdict === 'too-small' && recommended.tolerate !== null
   if (key !== MEMORY_KEY || today === null) return verdict === 'too-small'
@@ -139,7 +138,7 @@ function isShort({ key, today, verdict, proposal }: CalculatedSize, sizing: Sizi
 
 function assumptionOf({ key, today }: CalculatedSize, sizing: Sizing): string | null {
   const { sizes } = sizing
-  if (key === HEAP_KEY && today === null && memoryShortage(sizing) === null) return 'the servers have the usual heap'
+  if (key === HEAP_KEY && today === null && moreMemoryMiB(sizes) === null) return 'the servers have the usual heap'
   if (key === 'initLimit') return `the servers copy ${COPY_SPEED}`
   const volume = sizes.find((size) => size.key === VOLUME_KEY)
   if (key !== PURGE_KEY || (today ?? 0) <= 0 || volume?.today !== null) return null
@@ -147,27 +146,20 @@ function assumptionOf({ key, today }: CalculatedSize, sizing: Sizing): string | 
 }
 
 function fixesOf(
-  { key, proposal }: CalculatedSize,
-  { shortages = [], offers, changes, cures = [], sizes }: Sizing,
+  { key, verdict, proposal, filler, cure }: CalculatedSize,
+  { offers, changes, cures = [], sizes }: Sizing,
 ): readonly ProblemFix[] {
-  const shortage = shortages.find((each) => each.key === key)
-  const asked = (names: readonly (string | undefined)[]): readonly ProblemFix[] => {
-    const open = offers.filter(({ name, isAccepted }) => names.includes(name) && !isAccepted)
-    return open.length === 0
-      ? []
-      : [{ changes: open.flatMap((offer) => offer.changes), accept: open.map(({ name }) => name) }]
-  }
   const isOfMemory = key === HEAP_KEY || key === MEMORY_KEY
   const own = changes.filter((change) => (isOfMemory ? [HEAP_KEY, MEMORY_KEY] : [key]).includes(change.key))
-  const helping = cures.filter(({ name }) => shortage !== undefined && (key === HEAP_KEY) === isOfHeap(name))
-  const written = [...own, ...helping.flatMap((cure) => cure.changes)]
+  const helping = cures.filter(({ name }) => filler !== undefined && (key === HEAP_KEY) === isOfHeap(name))
+  const written = [...own, ...helping.flatMap((each) => each.changes)]
   const heapOffer = key === MEMORY_KEY ? sizes.find((size) => size.key === HEAP_KEY)?.proposal : undefined
   // An offer can also lower a size that a written cure has made sufficient.
-  const isCured =
-    shortage !== undefined && sizes.some((size) => size.key === key && size.verdict === 'larger-than-needed')
+  const isCured = filler !== undefined && verdict === 'larger-than-needed'
+  const offer = offers.find(({ name, isAccepted }) => name === (proposal ?? heapOffer) && !isAccepted)
   return [
-    ...asked(shortage?.awaited?.names ?? []),
-    ...(isCured ? [] : asked([proposal ?? heapOffer])),
+    ...(cure === undefined ? [] : [cure]),
+    ...(isCured || offer === undefined ? [] : [{ changes: offer.changes, accept: [offer.name] }]),
     ...(written.length === 0 ? [] : [{ changes: written, accept: [] }]),
   ]
 }

@@ -12,7 +12,6 @@ import { calculatedEnsemble, type NewEnsemble } from '../../report/recommend/fil
 import { lostInContainers, newServerFiles } from '../../report/recommend/files/new-server-files.ts'
 import { setupSteps } from '../../report/recommend/files/new-zoo-cfg.ts'
 import type { Recommendation } from '../../tools/recommend/decision/recommendation.ts'
-import { memoryShortage } from '../../advice/judgement/sizes/memory-shortage.ts'
 import { sizeName, sizeValue } from '../../advice/judgement/sizes/size-text.ts'
 import type { Sizing } from '../../advice/judgement/sizes/sizing.ts'
 import type { RecommendFlags } from '../call/options.ts'
@@ -21,6 +20,7 @@ import { allProfileNames } from '../../plan/profiles/profile-names.ts'
 import { onCores } from './known-cores.ts'
 import type { RecommendFacts } from '../../tools/recommend/facts/recommend-facts.ts'
 import { missingDemand } from '../../advice/judgement/sizes/size-notes.ts'
+import { moreMemoryMiB } from '../../advice/judgement/sizes/larger-sizes.ts'
 
 /** Without a plan of profiles, the recommendation stays as it is. */
 export function withNewServers(
@@ -76,7 +76,7 @@ function sizeWarnings(sizing: Sizing): readonly string[] {
   const { sizes, recommended } = sizing
   // The headline reports missing memory.
   return sizes
-    .filter(({ key }) => key !== 'container.memoryMiB' || memoryShortage(sizing) === null)
+    .filter(({ key }) => key !== 'container.memoryMiB' || moreMemoryMiB(sizes) === null)
     .filter(
       ({ key, verdict, today }) => verdict === 'too-small' && (key !== 'size' || recommended.values.size === today),
     )

@@ -63,7 +63,7 @@ export function preparedResult(
   const findings = changed === null ? [] : findingsIn(changed.after, releaseIn(decided), facts.ignored)
   const written = withWrittenSizes(decided, changed, facts)
   const left = problemsLeft(written, changed, changed === null ? facts.findings : findings, facts)
-  const problems = trackedProblems(decided.problems, left, decided.proposals)
+  const problems = trackedProblems(decided.problems, left, decided.proposals, decided.sizing?.sizes)
   const sharedLog = sharedLogOf(
     changed === null ? facts.findings : findings,
     changed?.after.servers[0] ?? facts.server,

@@ -91,9 +91,10 @@ export function withSmallHeapRemark(plan: RunPlan): RunPlan {
   if (kind === 'for-state') return plan
   const production = factsOfState(state, voters + observers)
   const provision = withValues(withPlanned(provisionOf(null, production), plan), { [HEAP_KEY]: bytes / MIB })
-  const { sizing } = judge({ servers: [], findings: [], ignored: [] }, { production, provision })
+  const { problems, sizing } = judge({ servers: [], findings: [], ignored: [] }, { production, provision })
+  const filler = problems.find(({ key }) => key === HEAP_KEY)?.filler
   // No follower returns in a measurement.
-  if (!sizing.shortages?.some(({ key, filler }) => key === HEAP_KEY && filler !== 'catch-up')) return plan
+  if (filler === undefined || filler === 'catch-up') return plan
   const liveBytes = predict(production, provision).heap?.liveBytes ?? 0
   const neededMiB = sizing.sizes.find(({ key }) => key === HEAP_KEY)?.calculated ?? 0
   const remark = {

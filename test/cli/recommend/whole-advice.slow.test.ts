@@ -8,6 +8,7 @@ import { sizeValue } from '../../../src/advice/judgement/sizes/size-text.ts'
 import { runs, testSeed } from '../../support/test-seed.ts'
 import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
 import { zktuneInFull as zktune } from '../zktune.ts'
+import { awaitedFixes } from '../../../src/advice/judgement/problem.ts'
 
 const HEAP = 'jvm.heapMiB'
 const VOLUME = 'container.volumeGiB'
@@ -107,7 +108,7 @@ function expectOneConfiguration({ recommended, changes, outlook, screen, read }:
 }
 
 /** By plain arithmetic, without the model: the snapshots of one purge interval, and one log file beside the tree. */
-function expectRoom({ recommended: { values }, production, shortages = [], offers }: Advice, ensemble: Ensemble): void {
+function expectRoom({ recommended: { values }, production, problems, offers }: Advice, ensemble: Ensemble): void {
   const treeBytes = production.dataBytes?.value ?? NaN
   const valueBytes = treeBytes / (production.znodes?.value ?? NaN)
   const snapCount = values.snapCount ?? NaN
@@ -115,7 +116,7 @@ function expectRoom({ recommended: { values }, production, shortages = [], offer
   expect(2 ** 30 * (values[VOLUME] ?? NaN)).toBeGreaterThan((3 + snapshots) * treeBytes)
   if (offers.some(({ name, isAccepted }) => name === 'more-memory' && !isAccepted)) {
     expect(
-      shortages.map(({ key }) => key).includes(HEAP) ||
+      problems.some(({ key, filler }) => key === HEAP && filler !== undefined) ||
         (values[HEAP] ?? 0) > 0.75 * (values['container.memoryMiB'] ?? 0),
     ).toBe(true)
     return
@@ -144,8 +145,8 @@ test('the written files fit, get no new warning, are final, and all outputs desc
     const advice = await advise(config, ensemble)
     await expectSound(advice, ensemble, before)
 
-    const cured = (advice.shortages ?? []).filter(({ awaited }) => awaited?.isEnough === true)
-    const names = cured.flatMap(({ awaited }) => awaited?.names ?? [])
+    const cured = awaitedFixes(advice.problems).filter(({ outcome }) => outcome.isEnough)
+    const names = cured.flatMap(({ accept }) => accept)
     const some = names.length > 1 ? names : advice.offers.map(({ name }) => name).slice(0, 1)
     const partial = some.filter((_, index) => ensemble.choice[index])
     if (partial.length > 0) await expectSound(await advise(config, ensemble, partial), ensemble, before)
@@ -153,7 +154,7 @@ test('the written files fit, get no new warning, are final, and all outputs desc
     const accepted = await advise(config, ensemble, names)
     await expectSound(accepted, ensemble, before)
     if (cured.some(({ key }) => key === HEAP))
-      expect(accepted.shortages?.find(({ key }) => key === HEAP)?.awaited ?? null).toBeNull()
+      expect(awaitedFixes(accepted.problems).map(({ key }) => key)).not.toContain(HEAP)
     if (cured.some(({ key }) => key === VOLUME)) expect(accepted.recommended.values[VOLUME]).toBe(ensemble.volumeGiB)
   })
   await fc.assert(property, { seed: testSeed(), numRuns: runs(45), endOnFailure: true })

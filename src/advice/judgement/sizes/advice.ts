@@ -5,6 +5,8 @@ import type { Production } from '../../../config/production/production.ts'
 import { type Provision, type SizedKey, seenValue } from '../../sizing/provision.ts'
 import { predict, type ResourcePrediction } from '../../sizing/prediction.ts'
 import type { SizeEvidence } from '../../sizing/size-evidence.ts'
+import type { FixOutcome, ProblemFix } from '../problem.ts'
+import type { Filler } from '../filler.ts'
 
 export interface CalculatedSize {
   readonly key: SizedKey
@@ -20,13 +22,17 @@ export interface CalculatedSize {
   /** True if a missing fact can only make the calculated size larger. */
   readonly isLowerBound?: boolean
   /** `enough` needs all facts that the calculation uses. */
-  readonly verdict: 'too-small' | 'enough' | 'larger-than-needed' | 'unknown'
+  readonly verdict: FixOutcome['verdict']
   /** The calculation, in full sentences. */
   readonly why: string
   /** The periods of its facts, such as `one reading`. */
   readonly restsOn: readonly string[]
   /** The name of the proposal that changes it; absent: there is none. */
   readonly proposal?: string
+  /** Only for a heap or a volume that is too small today. Reports read this and `cure` from the problem. */
+  readonly filler?: Filler
+  /** The cheapest settings in place of more hardware. Absent: none helps, or they are written. */
+  readonly cure?: Required<ProblemFix>
   readonly evidence: SizeEvidence
 }
 

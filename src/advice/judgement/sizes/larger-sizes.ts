@@ -13,7 +13,14 @@ import { isDiskUseKnown } from '../../sizing/size-evidence.ts'
 import { GIB, MIB } from '../../../base/kernel/units.ts'
 import { counted, grouped } from '../../../base/text/numbers.ts'
 import type { Offer } from '../../../config/deployment/offer.ts'
-import { changeTo, offerOf, type SizeChange, type SizeQuestion, type SizingState } from './advice.ts'
+import {
+  changeTo,
+  offerOf,
+  type SizeChange,
+  type SizeQuestion,
+  type SizingState,
+  type CalculatedSize,
+} from './advice.ts'
 import { sizeValue } from './size-text.ts'
 import { growthText } from './size-why.ts'
 import { MEMORY_KEY } from '../../../config/deployment/limit-edits.ts'
@@ -51,6 +58,14 @@ export function limitForHeapShare(heapMiB: number, state: SizingState): SizeChan
     MEMORY_KEY,
     Math.max(memoryFor(heapMiB * MIB) / MIB, memoryForShare(heapShare) / MIB, Math.ceil(heapMiB / heapShare)),
   )
+}
+
+/** The memory that each server needs for its heap; null if its machine has enough, or if its memory is unknown. */
+export function moreMemoryMiB(sizes: readonly CalculatedSize[] = []): number | null {
+  const [heap, memory] = [HEAP_KEY, MEMORY_KEY].map((key) => sizes.find((size) => size.key === key))
+  if (memory === undefined || memory.today === null) return null
+  if (heap?.proposal === MORE_MEMORY && heap.calculated !== null) return memoryFor(heap.calculated * MIB) / MIB
+  return memory.proposal === MORE_MEMORY ? memory.calculated : null
 }
 
 function asking(offer: SizeQuestion): SizeStep {

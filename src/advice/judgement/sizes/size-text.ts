@@ -44,6 +44,14 @@ export function changeText({ key, from, to }: ValueChange): string {
   return `${sizeName(key)}${from === null ? '' : ` from ${shown(from)}`} to ${shown(to)}`
 }
 
+export function moreMemoryStep(neededMiB: number): string {
+  return `Give each server at least ${sizeValue('container.memoryMiB', neededMiB)} of memory`
+}
+
+export function usedText(key: string, usedBytes: number): string {
+  return `${key === 'jvm.heapMiB' ? 'the data takes' : 'the files take'} about ${sizeText(usedBytes)}`
+}
+
 export function purgeLabel({ changes }: Pick<Offer, 'changes'>): string {
   return changes[0]?.to === '1' ? 'an hourly purge' : 'a daily purge'
 }

@@ -26,10 +26,10 @@ import type { Cure } from './cures.ts'
 import { PURGE_OFFER } from './larger-sizes.ts'
 import { resized, unresized, type Resized } from './resizing.ts'
 import { datedRoomOf } from './room-date.ts'
-import { shortagesOf, type Shortage } from './shortages.ts'
 import { NO_CONSENT, reviewed, type ConsentRules } from './size-consent.ts'
 import { notesOn } from './size-notes.ts'
 import { MEMORY_KEY } from '../../../config/deployment/limit-edits.ts'
+import { withFilling } from './filling.ts'
 
 export interface Sizing {
   readonly production: Production
@@ -45,8 +45,6 @@ export interface Sizing {
   /** The written settings that make the data and load fit, accepted ones included. Absent in earlier releases. */
   readonly cures?: readonly WrittenCure[]
   readonly offers: readonly SizeOffer[]
-  /** The heap and the volumes that are too small today. Absent in earlier releases. */
-  readonly shortages?: readonly Shortage[]
   /** The servers with the changes. */
   readonly recommended: Provision
   /** Assumptions and missing facts, in full sentences. */
@@ -79,6 +77,7 @@ export function sizingOf(
   const written = decided(inputs)
   const accepting = (names: readonly string[]): Decided => decided(withAccepted(inputs, names))
   const { cures, changes } = written
+  const now = stateOf(production, today, today)
   const textOf = (cure: Cure): string =>
     cures.written.includes(cure)
       ? cureText(
@@ -105,11 +104,10 @@ export function sizingOf(
   )
   return {
     ...describedAs(written.provision, production, today, written.sizes),
-    sizes: written.sizes.map((size) => withLeadingSize(size, written, outcomes)),
+    sizes: written.sizes.map((size) => withFilling(withLeadingSize(size, written, outcomes), now, written, accepting)),
     changes,
     cures: cures.written.map((cure) => ({ name: cure.name, changes: cure.changes, reason: textOf(cure) })),
     offers: [...ofCures, ...written.offers.map((offer) => withNeeds(offer, written, outcomes.get(offer.name)))],
-    shortages: shortagesOf(stateOf(production, today, today), written, cures.awaited, accepting),
   }
 }
 

@@ -7,7 +7,6 @@ import { voterCount } from '../../../advice/sizing/provision.ts'
 import type { ServerPlan } from '../../../tools/recommend/facts/new-servers.ts'
 import { listedChanges } from '../../../tools/recommend/decision/proposal.ts'
 import type { MeasuredRecommendation } from '../../../tools/recommend/decision/recommendation.ts'
-import { memoryShortage, type MemoryShortage } from '../../../advice/judgement/sizes/memory-shortage.ts'
 import type { Sizing } from '../../../advice/judgement/sizes/sizing.ts'
 import {
   calculatedHeap,
@@ -25,6 +24,7 @@ import { plannedSetting } from '../../../plan/model/planned-setting.ts'
 import { neededMemoryMiB } from '../../../advice/sizing/limits.ts'
 import { NEW_SETTINGS } from '../../../advice/sizing/provision-of.ts'
 import { WORDS_KEY } from '../../../config/deployment/four-letter-words.ts'
+import { moreMemoryMiB } from '../../../advice/judgement/sizes/larger-sizes.ts'
 
 export interface NewEnsemble extends Omit<ServerPlan, 'settings'> {
   readonly zookeeperVersion: string
@@ -34,7 +34,7 @@ export interface NewEnsemble extends Omit<ServerPlan, 'settings'> {
   /** The memory that each server needs. */
   readonly memoryMiB: number
   /** Null if the stated memory is enough, or if none is stated. */
-  readonly shortage: MemoryShortage | null
+  readonly moreMemoryMiB: number | null
   /** Without the heap. */
   readonly jvmOptions: readonly string[]
   readonly jvmComments: readonly string[]
@@ -68,7 +68,7 @@ export function measuredEnsemble(recommendation: MeasuredRecommendation): NewEns
     settings: settingsOf(plan, changes, zookeeperVersion),
     heap,
     memoryMiB: neededMemoryMiB(heap.heapMiB, sizing?.recommended),
-    shortage: memoryShortage(sizing),
+    moreMemoryMiB: moreMemoryMiB(sizing?.sizes),
     jvmOptions: [...collectorOptions(plan), ...propertyOptions(plan)],
     jvmComments: jvmEvidence(recommendation),
   }
@@ -97,7 +97,7 @@ export function calculatedEnsemble(sizing: Sizing, zookeeperVersion: string, pla
     settings: settingsOf(plan, changes, zookeeperVersion),
     heap: heapMiB === advice.heapMiB ? advice : { heapMiB, why: 'from your inputs' },
     memoryMiB: neededMemoryMiB(heapMiB, recommended),
-    shortage: memoryShortage(sizing),
+    moreMemoryMiB: moreMemoryMiB(sizes),
     jvmOptions: [...GC_OPTIONS, ...propertyOptions(plan)],
     jvmComments: [],
   }

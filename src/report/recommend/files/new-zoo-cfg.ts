@@ -2,13 +2,13 @@
 import { SECURE_PORT } from '../../../plan/steps/security-files.ts'
 import { propertyLine } from '../../../config/zoocfg/properties.ts'
 import type { SetupStep } from '../../../tools/recommend/facts/new-servers.ts'
-import { moreMemoryStep } from '../../../advice/judgement/sizes/memory-shortage.ts'
 import { ALERTS_FILE, METRICS_LINES, PROVIDER_KEY } from '../sizing/alerts-file.ts'
 import { CLIENT_PORT, ELECTION_PORT, QUORUM_PORT } from './container-settings.ts'
 import { hostsOf, isIgnoredBy, type NewEnsemble } from './new-ensemble.ts'
 import { securitySettings, securitySteps, SECURITY_COMMENTS } from './new-security.ts'
 import { openQuorumComment } from './open-quorum.ts'
 import { commentLines, type CommentedSetting } from './zoo-cfg-text.ts'
+import { moreMemoryStep } from '../../../advice/judgement/sizes/size-text.ts'
 
 const DATA_FOLDER = '/var/lib/zookeeper/data'
 const LOG_FOLDER = '/var/lib/zookeeper/log'
@@ -63,12 +63,12 @@ export function newZooCfg(ensemble: NewEnsemble): string {
 }
 
 export function setupSteps(ensemble: NewEnsemble): readonly SetupStep[] {
-  const { clients, splitsLog, shortage } = ensemble
+  const { clients, splitsLog, moreMemoryMiB } = ensemble
   const hosts = hostsOf(ensemble)
   const isSingle = hosts.length === 1
   const port = clients.tls === 'none' ? CLIENT_PORT : SECURE_PORT
   const before = [
-    shortage !== null && `${moreMemoryStep(shortage)}.`,
+    moreMemoryMiB !== null && `${moreMemoryStep(moreMemoryMiB)}.`,
     !isSingle &&
       `Replace ${hosts[0]} to ${hosts.at(-1)} in zoo.cfg with your hosts. Open the ports ${QUORUM_PORT} and ${ELECTION_PORT} only between them.`,
     `Copy zoo.cfg and java.env into conf/ of Apache ZooKeeper${isSingle ? '' : ' on each host'}.`,

@@ -6,9 +6,9 @@ import { ownRowOf, type DecidedProposal } from '../../../tools/recommend/decisio
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import type { CalculatedSize } from '../../../advice/judgement/sizes/advice.ts'
 import type { AdvisedChange } from './advised-changes.ts'
-import type { Sizing } from '../../../advice/judgement/sizes/sizing.ts'
-import { fillerText } from '../../../advice/judgement/sizes/shortages.ts'
 import { sizeOf, startsPurge } from './main-change.ts'
+import type { Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
+import { FILLER_TEXTS } from '../../../advice/judgement/filler.ts'
 
 const FULL_DISK = 'old snapshots will fill the disk'
 const LOG_GAP = 'without it, a server that returns can lack confirmed writes'
@@ -75,16 +75,16 @@ const TOO_SMALL: Readonly<Partial<Record<CalculatedSize['key'], string>>> = {
   size: 'the ensemble has too few voters to survive the required failures',
 }
 
-export function changeReason(change: AdvisedChange, sizing: Sizing | null): string {
+export function changeReason(change: AdvisedChange, { sizing, problems }: Recommendation): string {
   const { proposal, lines } = change
   const { name, source, remedy } = proposal
   const size = sizeOf(change, sizing)
-  const shortage = sizing?.shortages?.find(({ key }) => key === size?.key)
+  const filler = problems.find((each) => each.key === size?.key && each.filler !== undefined)?.filler
   const ofLint = lintReason(proposal)
   const row = ownRowOf(proposal)
   if (source === 'pin') return 'you asked for it with --pin'
   if (lines.some(startsPurge)) return FULL_DISK
-  if (shortage !== undefined) return `${fillerText(shortage.filler)} fill the current one`
+  if (filler !== undefined) return `${FILLER_TEXTS[filler]} fill the current one`
   if (size?.key === HEAP_KEY && sizing?.sizes.some(isMemoryShort) === true && size.verdict !== 'too-small')
     return BY_RULE['whole-heap-vs-ram'] ?? ''
   if (name in BY_CURE) return BY_CURE[name] ?? ''

@@ -42,10 +42,9 @@ import { defaultNumber } from '../../../config/catalogue/catalogue.ts'
 import type { ValueChange } from '../../../config/deployment/fix.ts'
 import { LARGE_SNAPSHOT_BYTES } from '../../../advice/sizing/snapshot-model.ts'
 import { SNAPSHOT_CATCH_UP } from '../../../advice/judgement/sizes/cures.ts'
-import { largestHeapPart } from '../../../advice/judgement/sizes/shortages.ts'
-import { fillerText } from '../../../advice/judgement/sizes/shortages.ts'
 import { shownOutlook } from './advised-changes.ts'
 import { headlineSentences } from './headline.ts'
+import { largestHeapPart, FILLER_TEXTS } from '../../../advice/judgement/filler.ts'
 
 const NOTICED_WAIT_MS = 200
 
@@ -168,7 +167,7 @@ export function heapUseText(sizing: Sizing | null): string {
   const heap = sizing && predict(sizing.production, sizing.recommended).heap
   if (!isAsked || heap === null || size === undefined || size.calculated === null) return ''
   const part = largestHeapPart(heap.parts)
-  const mostly = heap.parts[part] > heap.liveBytes / 2 ? `, mostly for ${fillerText(part)}` : ''
+  const mostly = heap.parts[part] > heap.liveBytes / 2 ? `, mostly for ${FILLER_TEXTS[part]}` : ''
   const live = `The live heap is about ${sizeText(heap.liveBytes)}${mostly}`
   const isTight =
     size.today !== null &&

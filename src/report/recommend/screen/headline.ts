@@ -42,8 +42,7 @@ import { newServersAnswer } from './new-servers-screen.ts'
 import { bottleneckName } from '../../bench/bottleneck-text.ts'
 import { whyNoRemedy } from '../../../tools/recommend/candidates/bottleneck-remedies.ts'
 import { needsAttention } from '../../../advice/lint/harm.ts'
-import { isDangerInFiles, isGrave } from '../../../advice/judgement/problem.ts'
-import { awaitedShortages } from '../../../advice/judgement/sizes/shortages.ts'
+import { isDangerInFiles, isGrave, awaitedFixes } from '../../../advice/judgement/problem.ts'
 import { addresses, type TrackedProblem } from '../../../tools/recommend/decision/problem-states.ts'
 import { capitalised } from '../../document/text.ts'
 import { fittingSizesText } from '../sizing/fitting-sizes.ts'
@@ -128,9 +127,9 @@ function sizeText(recommendation: Recommendation, hasOtherAnswer: boolean): stri
 }
 
 /** Whether the written files lack a heap or a volume. */
-function hasShortage({ problems, sizing }: Recommendation): boolean {
+function hasShortage({ problems }: Recommendation): boolean {
   return (
-    awaitedShortages(sizing).length > 0 ||
+    awaitedFixes(problems).length > 0 ||
     problems.some(({ source, harm, state }) => source === 'sizes' && harm === 'runs-out' && state !== 'fixed')
   )
 }
@@ -182,8 +181,7 @@ function adviceSentences(
   const best = bestOffer(recommendation)
   if (open > 0) {
     const optional = `${open === 1 ? 'one change' : `${open} changes`} to ${name} ${open === 1 ? 'is' : 'are'} optional`
-    const isSettled =
-      !hasDoubt && untriedText(recommendation) === '' && (recommendation.sizing?.shortages ?? []).length === 0
+    const isSettled = !hasDoubt && untriedText(recommendation) === ''
     const answer = isSettled ? `No change is required, and ${optional}` : capitalised(optional)
     return [best === null ? answer : `${answer}; with ${best.label}: ${gainClause(best.gain, recommendation)}`]
   }
@@ -209,11 +207,9 @@ function gainValues(gain: Prediction, recommendation: Recommendation): string {
 /** The changes that the headline counts. Those for a `--target` have their own sentence. */
 function rankedChanges(recommendation: Recommendation): readonly AdvisedChange[] {
   // The sentence about a shortage covers its cures, and the larger size that is their alternative.
-  const shortages = awaitedShortages(recommendation.sizing)
+  const awaited = awaitedFixes(recommendation.problems)
   const advised = advisedChanges(recommendation).filter(({ proposal, lines }) =>
-    shortages.every(
-      ({ key, awaited }) => !awaited.names.includes(proposal.name) && lines.every((line) => line.key !== key),
-    ),
+    awaited.every(({ key, accept }) => !accept.includes(proposal.name) && lines.every((line) => line.key !== key)),
   )
   // Each line counts once, although two proposals can set it.
   return advised
@@ -255,7 +251,7 @@ function changeSentences(recommendation: Recommendation, file: string | null): r
   if (isForGain) return [`${together}: ${result}`]
   const several = all.length === others.length ? 'all changes' : 'the written changes'
   return [
-    `${action}: ${changeReason(main, recommendation.sizing)}`,
+    `${action}: ${changeReason(main, recommendation)}`,
     // A calculated figure stands in the table of its configuration.
     gain?.basis === 'measured' ? `With ${isAlone ? 'this change' : several}: ${result}` : '',
   ]

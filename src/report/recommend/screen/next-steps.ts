@@ -17,7 +17,6 @@ import {
   type Recommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { isAcute } from '../../../tools/doctor/trouble.ts'
-import { memoryShortage, moreMemoryStep } from '../../../advice/judgement/sizes/memory-shortage.ts'
 import { commandAfter, line, type Document } from '../../document/document.ts'
 import { checkCommand, continueCommand, rehearseCommand } from '../check-command.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
@@ -26,11 +25,12 @@ import { checklistIn, type Destination } from '../rollout-section.ts'
 import { afterRunning } from '../running-section.ts'
 import { apacheStep } from '../../bench/apache-step.ts'
 import { runsOnApache } from '../../../plan/model/plan-traits.ts'
-import { MORE_MEMORY } from '../../../advice/judgement/sizes/larger-sizes.ts'
+import { MORE_MEMORY, moreMemoryMiB } from '../../../advice/judgement/sizes/larger-sizes.ts'
 import { endingOf } from '../../../tools/recommend/decision/ending.ts'
-import { awaitedShortages } from '../../../advice/judgement/sizes/shortages.ts'
 import { untriedText } from './headline.ts'
 import { waitingNames, waitingProposals } from './waiting-changes.ts'
+import { awaitedFixes } from '../../../advice/judgement/problem.ts'
+import { moreMemoryStep } from '../../../advice/judgement/sizes/size-text.ts'
 
 export interface NextCommands {
   /** Writes the files with one more offer. */
@@ -92,12 +92,12 @@ export function nextSteps(
   const waiting = waitingNames(recommendation)
   const acceptStep = step('Accept the recommended changes:', waiting && next.accept(waiting))
   const all: readonly Step[] = [
-    awaitedShortages(recommendation.sizing).length > 0 ? acceptStep : memoryStep(recommendation, next),
+    awaitedFixes(recommendation.problems).length > 0 ? acceptStep : memoryStep(recommendation, next),
     trouble.some(isAcute) ? doctor : null,
     needsRepair ? repairStep(recommendation, next) : null,
     isInDoubt ? onApache : null,
     step('Secure the servers:', choice?.source === 'target' ? next.accept(choice.name) : null),
-    awaitedShortages(recommendation.sizing).length > 0 ? null : acceptStep,
+    awaitedFixes(recommendation.problems).length > 0 ? null : acceptStep,
     step('Rehearse:', isMeasured(recommendation) ? rehearseCommand(recommendation, folder) : null),
     checklist === null
       ? null
@@ -163,13 +163,13 @@ function whyUnchanged(recommendation: Recommendation): string {
 
 /** For new servers, this is the first of "Your steps". */
 function memoryStep(recommendation: Recommendation, next: NextCommands): Step | null {
-  const shortage = memoryShortage(recommendation.sizing)
-  if (shortage === null || isForNewServers(recommendation)) return null
+  const neededMiB = moreMemoryMiB(recommendation.sizing?.sizes)
+  if (neededMiB === null || isForNewServers(recommendation)) return null
   const isOpen = recommendation.proposals.some(({ name, decision }) => name === MORE_MEMORY && decision === 'offered')
   return {
     lead: 'First:',
     textAfter: (own) => [
-      line(`${own} ${moreMemoryStep(shortage)}.`),
+      line(`${own} ${moreMemoryStep(neededMiB)}.`),
       isOpen ? commandAfter('Then:', next.accept(MORE_MEMORY)) : null,
     ],
   }

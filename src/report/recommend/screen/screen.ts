@@ -52,9 +52,9 @@ import { pricedChoices } from './priced-choices.ts'
 import { apacheHint, raceTable, shownRows } from './race-table.ts'
 import { remedyList } from './remedies.ts'
 import { targetSections } from './targets.ts'
-import { awaitedShortages } from '../../../advice/judgement/sizes/shortages.ts'
 import { advisedOutlook, shownOutlook } from './advised-changes.ts'
 import { WAITING_TITLE, waitingEffects, waitingList } from './waiting-changes.ts'
+import { awaitedFixes } from '../../../advice/judgement/problem.ts'
 
 export interface ScreenParts {
   /** Null without a file of the user. */
@@ -85,7 +85,7 @@ export function screenOf(recommendation: Recommendation, parts: ScreenParts, can
     indented(2, waitingList(recommendation, changed), waitingEffects(recommendation)),
   )
   const outcome = canScroll ? outcomeText(recommendation, changed) : ''
-  const isShort = awaitedShortages(sizing).length > 0
+  const isShort = awaitedFixes(recommendation.problems).length > 0
   const unknowns = unknownNotes(recommendation)
   const notes = notesOf(recommendation).filter((note) => !unknowns.includes(note))
   return [

@@ -1,6 +1,5 @@
 /** A recommendation on one screen: the answer, the risks, each change with its cost, the facts and one next step. */
-import { isDangerInFiles } from '../../../advice/judgement/problem.ts'
-import { awaitedShortages } from '../../../advice/judgement/sizes/shortages.ts'
+import { isDangerInFiles, awaitedFixes } from '../../../advice/judgement/problem.ts'
 import { changeRange, counted } from '../../../base/text/numbers.ts'
 import { ACCEPT_FLAG } from '../../../config/deployment/offer.ts'
 import { metricWords } from '../../../harness/measure/result/metric.ts'
@@ -110,7 +109,7 @@ function screenWith(recommendation: Recommendation, { changed, step, page }: Sho
   const items = shown.map((proposal) => changeItem(proposal, proposal.fixes, false))
   const waitingList = [changeList(WAITING_TITLE, items), indented(2, replacedNote(recommendation, shown))]
   // A setting that saves hardware comes before the hardware.
-  const isShort = awaitedShortages(sizing).length > 0
+  const isShort = awaitedFixes(problems).length > 0
   return [
     titleOf(recommendation, changed, detail.sentences),
     warningsOf(left, detail.hasFixes),

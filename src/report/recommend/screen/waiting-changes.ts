@@ -2,21 +2,20 @@
 import { ACCEPT_FLAG, ALL_RECOMMENDED } from '../../../config/deployment/offer.ts'
 import { awaitingConsent, type DecidedProposal } from '../../../tools/recommend/decision/proposal.ts'
 import { isMeasured, type Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
-import type { AwaitedCures, Shortage } from '../../../advice/judgement/sizes/shortages.ts'
-import { sizeName, sizeValue } from '../../../advice/judgement/sizes/size-text.ts'
+import { sizeName, sizeValue, usedText } from '../../../advice/judgement/sizes/size-text.ts'
 import { list, paragraph, type Document, group } from '../../document/document.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
-import { awaitedShortages, isVerified, usedText } from '../../../advice/judgement/sizes/shortages.ts'
 import { SERVER_GROUPS } from '../source-labels.ts'
 import { advisedOutlook, byImportance, shownOutlook } from './advised-changes.ts'
 import { editItem } from './edit-item.ts'
 import { outlookTable } from './outlook-table.ts'
+import { awaitedFixes, type ProblemFix } from '../../../advice/judgement/problem.ts'
 
 export const WAITING_TITLE = `Not written without ${ACCEPT_FLAG}`
 
 /** The cures of a shortage, and then the other recommended changes. */
 export function waitingProposals(recommendation: Recommendation): readonly DecidedProposal[] {
-  const names = awaitedShortages(recommendation.sizing).flatMap(({ awaited }) => awaited.names)
+  const names = awaitedFixes(recommendation.problems).flatMap(({ accept }) => accept)
   const cures = names.flatMap((name) =>
     recommendation.proposals.filter((each) => each.name === name && each.decision === 'offered'),
   )
@@ -53,8 +52,8 @@ export function replacedNote(recommendation: Recommendation, waiting: readonly D
 
 /** The sizes and figures that differ from those of the written files. */
 export function waitingEffects(recommendation: Recommendation): Document {
-  const shortages = awaitedShortages(recommendation.sizing)
-  if (shortages.length > 0) return shortages.map((shortage) => paragraph(curedText(shortage, recommendation)))
+  const awaited = awaitedFixes(recommendation.problems)
+  if (awaited.length > 0) return awaited.map((fix) => paragraph(curedText(fix.key, fix, recommendation)))
   const written = shownOutlook(recommendation)
   const { changes, sizes, figures } = advisedOutlook(recommendation)
   const differing = {
@@ -77,18 +76,14 @@ export function waitingEffects(recommendation: Recommendation): Document {
   )
 }
 
-function curedText(
-  { key, awaited }: Shortage & { readonly awaited: AwaitedCures },
-  { sizing }: Recommendation,
-): string {
+function curedText(key: string, { accept, outcome }: Required<ProblemFix>, { sizing }: Recommendation): string {
   const { today = null, calculated = null } = sizing?.sizes.find((size) => size.key === key) ?? {}
-  const cured = awaited.sizes.find((size) => size.key === key)
   const name = sizeName(key)
-  const accepted = `With ${ACCEPT_FLAG} ${awaited.names.join(',')}`
+  const accepted = `With ${ACCEPT_FLAG} ${accept.join(',')}`
   const needed = sizeValue(key, calculated)
-  if (today === null || cured?.verdict === 'too-small')
-    return `${accepted}, the ${name} needs ${sizeValue(key, cured?.calculated ?? null)}. Otherwise it needs ${needed}.`
-  return isVerified(key, awaited)
+  if (today === null || outcome.verdict === 'too-small')
+    return `${accepted}, the ${name} needs ${sizeValue(key, outcome.calculated)}. Otherwise it needs ${needed}.`
+  return outcome.verdict !== 'unknown'
     ? `${accepted}, your ${name} of ${sizeValue(key, today)} is enough. Otherwise it needs ${needed}.`
-    : `${accepted}, ${usedText(key, awaited)} of your ${sizeValue(key, today)}. Otherwise the ${name} needs ${needed}.`
+    : `${accepted}, ${usedText(key, outcome.usedBytes)} of your ${sizeValue(key, today)}. Otherwise the ${name} needs ${needed}.`
 }

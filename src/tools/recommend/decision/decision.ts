@@ -67,7 +67,7 @@ export function decide(facts: RecommendFacts, proposals: readonly Proposal[], ev
     ...(facts.targets && { targets: facts.targets }),
     clusterNotes: facts.clusterNotes ?? [],
     proposals: all,
-    problems: trackedProblems(problems, problems, all),
+    problems: trackedProblems(problems, problems, all, sizing.sizes),
   }
   switch (evidence.kind) {
     case 'none':

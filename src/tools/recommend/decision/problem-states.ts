@@ -2,6 +2,7 @@
 import { worstFirst } from '../../../advice/judgement/judge.ts'
 import { isAmong, isSameFinding, type JudgedProblem } from '../../../advice/judgement/problem.ts'
 import type { DecidedProposal } from './proposal.ts'
+import type { CalculatedSize } from '../../../advice/judgement/sizes/advice.ts'
 
 export interface TrackedProblem extends JudgedProblem {
   /** `fixed`: the written files do not have it. `offered`: an offer has its fix. `open`: it is left to the user. */
@@ -13,6 +14,7 @@ export function trackedProblems(
   today: readonly JudgedProblem[],
   left: readonly JudgedProblem[] = today,
   proposals: readonly DecidedProposal[] = [],
+  sizes: readonly CalculatedSize[] = [],
 ): readonly TrackedProblem[] {
   const incidents = today.filter(({ source }) => source === 'incident')
   // A finding in the written files lacks the assumption about the release, and a size has new figures.
@@ -29,7 +31,20 @@ export function trackedProblems(
   const others = [...kept.filter(({ source }) => source !== 'incident'), ...fixed].sort(
     (one, other) => placeOf(one) - placeOf(other),
   )
-  return worstFirst(others, incidents).map((problem) => ({ ...problem, state: stateOf(problem) }))
+  return worstFirst(others, incidents).map((problem) => ({
+    ...withDecidedCure(problem, sizes),
+    state: stateOf(problem),
+  }))
+}
+
+/** The outcome of a fix depends on the other changes: the user may have accepted a part, and trials can choose other values. */
+function withDecidedCure(problem: JudgedProblem, sizes: readonly CalculatedSize[]): JudgedProblem {
+  if (problem.filler === undefined) return problem
+  const { filler = problem.filler, cure } = sizes.find(({ key }) => key === problem.key) ?? {}
+  const others = problem.fixes.flatMap(({ changes, accept }) =>
+    accept.join() === cure?.accept.join() ? [] : { changes, accept },
+  )
+  return { ...problem, filler, fixes: cure === undefined ? others : [cure, ...others] }
 }
 
 /** Whether the proposal is a fix for the problem. An automatic fix and a cure are named after their rule. */

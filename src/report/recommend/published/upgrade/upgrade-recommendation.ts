@@ -19,13 +19,21 @@ import type { PublishedHead, PublishedRecommendation, RecommendDocument, RemoteA
 import { restoredRecommendation, restoredTrials } from '../restore.ts'
 import { adviceOfJoint, rowsOfReleased, startFiguresOf } from './version-1-rows.ts'
 import type { TodaysFigures } from '../../../../tools/recommend/trials/survey.ts'
-import type { PublishedKnownStage, SavedAdvice, SavedHead, SavedTrials, SavedVersion1, Unsourced } from './version-1.ts'
+import type {
+  PublishedKnownStage,
+  SavedAdvice,
+  SavedHead,
+  SavedTrials,
+  SavedVersion1,
+  Unsourced,
+  SavedSizing,
+} from './version-1.ts'
 import { merged, worstFirst } from '../../../../advice/judgement/judge.ts'
 import { isSameFinding, problemOfFinding } from '../../../../advice/judgement/problem.ts'
 import { sizeProblems } from '../../../../advice/judgement/size-problems.ts'
 import { problemOfTrouble } from '../../../../tools/doctor/trouble.ts'
 import { addresses, type TrackedProblem } from '../../../../tools/recommend/decision/problem-states.ts'
-import type { Sizing } from '../../../../advice/judgement/sizes/sizing.ts'
+import type { CalculatedSize } from '../../../../advice/judgement/sizes/advice.ts'
 
 /**
  * The fields that version 2 lacks stay in the result, so that `report --json` loses nothing.
@@ -67,7 +75,7 @@ function upgradedForm(saved: SavedVersion1, trials: readonly LoggedTrial[]): Pub
   if ('verdict' in saved) return upgradedTrials(saved, trials)
   if ('connect' in saved) return upgradedAdvice(saved)
   const calculated = saved.changes.map((change) => ({ ...change, source: 'calculation' as const, why: 'calculated' }))
-  return { ...saved, ...upgradedHead(saved, calculated), sizes: withEvidence(saved).sizes }
+  return { ...saved, ...upgradedHead(saved, calculated), sizes: upgradedSizing(saved, saved).sizes }
 }
 
 function upgradedAdvice(saved: SavedAdvice): RemoteAdvice {
@@ -79,7 +87,7 @@ function upgradedAdvice(saved: SavedAdvice): RemoteAdvice {
   return {
     ...saved,
     ...upgradedHead(saved, ruledChanges(saved)),
-    ...(quick && { quick: withEvidence(quick) }),
+    ...(quick && { quick: upgradedSizing(quick, saved) }),
     unreported: [...unreported, ...ofHeap],
   }
 }
@@ -101,7 +109,7 @@ function upgradedTrials(saved: SavedTrials, trials: readonly LoggedTrial[]): Rec
     ...rest,
     ...upgradedHead(saved, [...searched, ...ruledChanges(saved)]),
     ...(isForProduction && { today: todaysFiguresIn(known) }),
-    ...(saved.quick && { quick: withEvidence(saved.quick) }),
+    ...(saved.quick && { quick: upgradedSizing(saved.quick, saved) }),
     ...(wholeAdvice && { wholeAdvice }),
     ...(choices && { choices: choices.map((each) => ({ ...each, valueSource: sourceOfPrice(each) })) }),
     ...(targetPrices && { targetPrices: targetPrices.map((each) => ({ ...each, valueSource: sourceOfPrice(each) })) }),
@@ -115,10 +123,21 @@ function upgradedTrials(saved: SavedTrials, trials: readonly LoggedTrial[]): Rec
   return savedEnding === saved.ending ? result : { ...result, ending: endingOf(undecided) }
 }
 
-/** Release 0.2.0 did not say how certain a size is. */
-function withEvidence<Sized extends Pick<Sizing, 'sizes'>>(sizing: Sized): Sized {
+/** Release 0.2.0 did not say how certain a size is. Release 0.11.0 listed the sizes that are too small a second time. */
+function upgradedSizing<Sized extends SavedSizing>(sizing: Sized, { offers = [] }: SavedHead): Sized {
   const evidence = { kind: 'facts', lacks: [], helps: null } as const
-  return { ...sizing, sizes: sizing.sizes.map((size) => Object.assign({ evidence }, size)) }
+  const sizes = sizing.sizes.map((saved): CalculatedSize => {
+    const size = Object.assign({ evidence }, saved)
+    const shortage = sizing.shortages?.find(({ key }) => key === size.key)
+    if (shortage === undefined) return size
+    const { filler, awaited } = shortage
+    if (awaited === null) return { ...size, filler }
+    const { names: accept, sizes: after, ...outcome } = awaited
+    const { calculated, verdict } = after.find(({ key }) => key === size.key) ?? size
+    const changes = offers.flatMap((offer) => (accept.includes(offer.name) ? offer.changes : []))
+    return { ...size, filler, cure: { changes, accept, outcome: { ...outcome, calculated, verdict } } }
+  })
+  return { ...sizing, sizes }
 }
 
 function todaysFiguresIn({ results, search, today, trials, ...figures }: PublishedKnownStage): TodaysFigures {

@@ -14,6 +14,8 @@ import type { ListedChange } from '../../../../tools/recommend/facts/proposed-fi
 import type { HeapAdvice } from '../../files/java-env.ts'
 import type { PublishedHead, QuickRecommendation, RecommendDocument, RemoteAdvice } from '../published-result.ts'
 import type { RatioInterval } from '../speed-verdict.ts'
+import type { CalculatedSize } from '../../../../advice/judgement/sizes/advice.ts'
+import type { FixOutcome } from '../../../../advice/judgement/problem.ts'
 
 /** The result for one change of the search's winner. */
 interface ChangeVerdict {
@@ -197,3 +199,15 @@ export interface SavedTrials
 }
 
 export type SavedVersion1 = SavedTrials | SavedAdvice | Saved<QuickRecommendation>
+
+export interface SavedSizing {
+  readonly sizes: readonly CalculatedSize[]
+  readonly shortages?: readonly (Required<Pick<CalculatedSize, 'key' | 'filler'>> & {
+    readonly awaited:
+      | (Pick<FixOutcome, 'labels' | 'isEnough' | 'usedBytes'> & {
+          readonly names: readonly string[]
+          readonly sizes: readonly Pick<CalculatedSize, 'key' | 'calculated' | 'verdict'>[]
+        })
+      | null
+  })[]
+}
