@@ -20,13 +20,7 @@ import {
 import { heapFor } from './memory.ts'
 import { HEAP_KEY, withValues, type Provision } from './provision.ts'
 import { isWriteSizeKnown } from './size-evidence.ts'
-import {
-  assumedLogSpeed,
-  longestLogTransactions,
-  meanIntervalMs,
-  meanLogTransactions,
-  snapshotWriteMs,
-} from './snapshot-model.ts'
+import { assumedLogSpeed, longestLogTransactions, meanIntervalMs, snapshotWriteMs } from './snapshot-model.ts'
 
 /** For one server, while others are down and it has its share of their clients. */
 export interface Needs {
@@ -59,8 +53,7 @@ interface SnapshotPace {
 interface Recovery {
   /** The time in which a server without data gets the tree; null: the tree is unknown. */
   readonly fullSyncMs: number | null
-  /** The time to replay the log at a restart, at an assumed speed. */
-  readonly meanReplayMs: number
+  /** The time to replay the longest log at a restart, at an assumed speed. */
   readonly longestReplayMs: number
   readonly catchUp: CatchUp | null
 }
@@ -107,7 +100,6 @@ function recoveryOf(facts: Facts, provision: Provision): Recovery {
   const { restartMs } = assumedLogSpeed(transactionBytes)
   return {
     fullSyncMs: fullSyncMsIn(facts),
-    meanReplayMs: restartMs * meanLogTransactions(transactionBytes, limits),
     longestReplayMs: restartMs * longestLogTransactions(transactionBytes, limits),
     catchUp: catchUpOf(facts, provision),
   }
