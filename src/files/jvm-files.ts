@@ -3,8 +3,7 @@ import { basename } from 'node:path'
 
 import { shellWith } from '../config/deployment/container-jvm.ts'
 import type { TextFile } from '../config/deployment/deployment.ts'
-import { jvmOptionsOf, readJvmOptions, shellFor } from '../config/deployment/jvm-options.ts'
-import type { JvmOptions } from '../config/deployment/jvm-options.ts'
+import { jvmOptionsOf, readJvmOptions, shellFor, type JvmOptions } from '../config/deployment/jvm-options.ts'
 import { readJvmConfig } from '../config/formats/druid-jvm-config.ts'
 import { NIFI_BOOTSTRAP, readBootstrap } from '../config/formats/nifi-bootstrap.ts'
 import type { ShellFile } from '../config/formats/shell-file.ts'
@@ -17,13 +16,12 @@ import {
   hbaseScript,
   JVM_FILES,
   ZK_SERVER,
+  type StartScript,
 } from '../config/formats/start-script.ts'
-import type { StartScript } from '../config/formats/start-script.ts'
 import { isTemplate, maskedScript, TEMPLATE_ENDING } from '../config/formats/template.ts'
 import { plainText } from '../config/formats/traced-text.ts'
 import { checkedText } from './profile-files.ts'
-import { besidePath } from './user-files.ts'
-import type { UserFiles } from './user-files.ts'
+import { besidePath, type UserFiles } from './user-files.ts'
 import { pulsarScript } from '../config/formats/pulsar-image.ts'
 
 /** The start script for the folder of a zoo.cfg, and the files that it reads, in its order. */

@@ -1,10 +1,8 @@
 import { findKnob } from '../../config/catalogue/catalogue.ts'
 import { engineSupport } from '../../config/catalogue/engine-support.ts'
 import type { Knob, OnInvalid } from '../../config/catalogue/knob.ts'
-import { publishedKnob } from '../../config/catalogue/knob-record.ts'
-import type { KnobText } from '../../config/catalogue/knob-record.ts'
-import { typicalRollouts } from './typical-rollouts.ts'
-import type { TypicalRollout } from './typical-rollouts.ts'
+import { publishedKnob, type KnobText } from '../../config/catalogue/knob-record.ts'
+import { typicalRollouts, type TypicalRollout } from './typical-rollouts.ts'
 import type { CostRule } from '../../config/catalogue/change-rule.ts'
 
 /** Everything that `zktune explain KEY` shows about one setting. */

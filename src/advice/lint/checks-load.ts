@@ -1,8 +1,7 @@
 /** Rules about limits, threads and file descriptors. */
 import { listed } from '../../base/kernel/list-text.ts'
 import { say, setting } from '../../config/catalogue/instruction.ts'
-import { onKey, onNumber } from './check.ts'
-import type { Check, Checks } from './check.ts'
+import { onKey, onNumber, type Check, type Checks } from './check.ts'
 import { costsOfChange } from '../../config/catalogue/change-costs.ts'
 import { WORDS_KEY, wordsWithLongAnswers } from '../../config/deployment/four-letter-words.ts'
 

@@ -5,8 +5,7 @@ import type { Site } from '../../config/deployment/site.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { inFile, type EnsembleChecks, type EnsembleSite } from './check.ts'
 import { hostList } from './ensembles.ts'
-import { listenersOf } from './listeners.ts'
-import type { Listener } from './listeners.ts'
+import { listenersOf, type Listener } from './listeners.ts'
 
 const THIS_MACHINE = 'localhost'
 

@@ -4,10 +4,8 @@ import type { ServerView } from '../../config/deployment/server-view.ts'
 import type { Site } from '../../config/deployment/site.ts'
 import { canBeHost, isWildcard, isLoopback } from '../../config/zoocfg/host-name.ts'
 import { hintOf } from '../../config/zoocfg/hint.ts'
-import { inFile, onKey } from './check.ts'
-import type { Check, Checks, EnsembleChecks } from './check.ts'
-import { listenersOf } from './listeners.ts'
-import type { Listener } from './listeners.ts'
+import { inFile, onKey, type Check, type Checks, type EnsembleChecks } from './check.ts'
+import { listenersOf, type Listener } from './listeners.ts'
 
 /** Apache raises a lower jute.maxbuffer.extrasize to this. */
 const EXTRA_MIN_BYTES = 1_024

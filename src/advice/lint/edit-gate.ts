@@ -8,7 +8,7 @@ import { whyForced } from '../../config/deployment/pod-owner.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { isMemberKey } from '../../config/zoocfg/members.ts'
 import { memoryFor } from '../sizing/memory.ts'
-import { HEAP_KEY } from '../sizing/provision.ts'
+import { HEAP_KEY, PURGE_KEY } from '../sizing/provision.ts'
 import { needsRepair } from './harm.ts'
 import type { LintFinding } from './lint-rule.ts'
 import { wishedValue, wishesOf, type Wish } from './wishes.ts'
@@ -23,7 +23,6 @@ export type Clearance =
 
 type Edit = Pick<ValueChange, 'key' | 'to'>
 
-const PURGE = 'autopurge.purgeInterval'
 const RETAINED = 'autopurge.snapRetainCount'
 const OF_DATA_AND_MEMBERS = ['dataDir', 'dataLogDir', 'dynamicConfigFile', 'peerType']
 
@@ -106,7 +105,7 @@ function ofWish(
 
 /** A purge obeys the effective number of snapshots, and deleted files do not come back. */
 function ofPurge({ key, to }: Edit, view: ServerView): readonly Clearance[] {
-  if (key !== PURGE || !(Number(to) > 0) || (view.number(PURGE) ?? 0) > 0) return []
+  if (key !== PURGE_KEY || !(Number(to) > 0) || (view.number(PURGE_KEY) ?? 0) > 0) return []
   const kept = Math.max(defaultNumber(RETAINED), view.number(RETAINED) ?? 0)
   return wishesOf(view)
     .filter((wish) => wish.key === RETAINED && (wish.value === null || Number(wish.value) > kept))

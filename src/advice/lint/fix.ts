@@ -1,5 +1,4 @@
-import { readProperties } from '../../config/zoocfg/properties.ts'
-import type { PropertyEntry } from '../../config/zoocfg/properties.ts'
+import { readProperties, type PropertyEntry } from '../../config/zoocfg/properties.ts'
 import type { LintFinding } from './lint-rule.ts'
 import type { LineEdit } from '../../config/deployment/site.ts'
 import { withLineEdit } from '../../config/deployment/line-edit.ts'

@@ -1,7 +1,6 @@
 /** The ports that a server opens, according to its files. */
 import { isKnownTo } from '../../config/catalogue/known-since.ts'
-import { isBefore } from '../../config/catalogue/release.ts'
-import type { Release } from '../../config/catalogue/release.ts'
+import { isBefore, type Release } from '../../config/catalogue/release.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { boundAddress } from '../../config/zoocfg/host-name.ts'
 import { javaLong } from '../../config/zoocfg/java-number.ts'

@@ -1,8 +1,7 @@
 /** Lays all changes of settings side by side, so that they share their rounds of restarts. */
 import { counted } from '../../base/text/numbers.ts'
 import type { Action, Hazard } from './change-plan.ts'
-import type { Sides } from './ensemble.ts'
-import { textOf } from './ensemble.ts'
+import { textOf, type Sides } from './ensemble.ts'
 import type { MemberChange } from './member-change.ts'
 import { manual, oldValues, type Holds, type Round } from './sequence.ts'
 import type { SettingFacts } from './setting-facts.ts'

@@ -2,8 +2,7 @@
 import type { Environment } from '../formats/container.ts'
 import type { ShellFile, ShellVariables } from '../formats/shell-file.ts'
 import type { StartScript } from '../formats/start-script.ts'
-import { tracedValue } from '../formats/traced-text.ts'
-import type { Origin, TextPiece } from '../formats/traced-text.ts'
+import { tracedValue, type Origin, type TextPiece } from '../formats/traced-text.ts'
 import { shellFor } from './jvm-options.ts'
 
 /** Variables in which people put options, and which some start scripts do not read. */

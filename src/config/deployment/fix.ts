@@ -1,6 +1,5 @@
 /** The advice of `lint`, `doctor` and `recommend`: what to change, and in which steps. */
-import { changesIn, setting } from '../catalogue/instruction.ts'
-import type { Change, Instruction } from '../catalogue/instruction.ts'
+import { changesIn, setting, type Change, type Instruction } from '../catalogue/instruction.ts'
 import type { RolloutPlan } from '../catalogue/rollout-steps.ts'
 
 /** `inUserFormat` finds the place of each setting, and `wordedFix` makes the texts. */

@@ -1,12 +1,9 @@
 /** The command line of a server's JVM, as its start script makes it from the user's files and variables. */
 import { bytesOf } from '../../base/kernel/quantity.ts'
 import { HIDDEN, Secret, secretIndex } from '../../base/kernel/secret.ts'
-import { ShellVariables } from '../formats/shell-file.ts'
-import type { FormatFault, ShellFile } from '../formats/shell-file.ts'
-import { commandLineOf, DEBIAN, variablesOf, ZK_SERVER } from '../formats/start-script.ts'
-import type { StartScript } from '../formats/start-script.ts'
-import { plainText, tracedWords, whyUnknown } from '../formats/traced-text.ts'
-import type { TextPiece, TracedText } from '../formats/traced-text.ts'
+import { ShellVariables, type FormatFault, type ShellFile } from '../formats/shell-file.ts'
+import { commandLineOf, DEBIAN, variablesOf, ZK_SERVER, type StartScript } from '../formats/start-script.ts'
+import { plainText, tracedWords, whyUnknown, type TextPiece, type TracedText } from '../formats/traced-text.ts'
 import { CUT, shownOption } from '../zoocfg/secrets.ts'
 import { javaNamedIn } from '../catalogue/java-options.ts'
 

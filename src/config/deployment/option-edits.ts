@@ -5,10 +5,8 @@ import { lineAfter } from '../formats/container.ts'
 import { DRUID, variablesOf, ZK_SERVER } from '../formats/start-script.ts'
 import { plainText } from '../formats/traced-text.ts'
 import type { DeployedServer } from './deployment.ts'
-import { COLLECTOR, collectorByJava, isShared, optionName } from './jvm-options.ts'
-import type { JvmOption, JvmOptions } from './jvm-options.ts'
-import { impossible, PLAIN_TEXT, variableEdit } from './variable-edits.ts'
-import type { Edit, EditedFiles } from './variable-edits.ts'
+import { COLLECTOR, collectorByJava, isShared, optionName, type JvmOption, type JvmOptions } from './jvm-options.ts'
+import { impossible, PLAIN_TEXT, variableEdit, type Edit, type EditedFiles } from './variable-edits.ts'
 
 type OptionChange =
   | { readonly kind: 'heap'; readonly mebibytes: number }

@@ -1,6 +1,5 @@
 /** Names a known bug when its trace or its symptom and the release fit. */
-import type { Release } from '../../config/catalogue/release.ts'
-import { versionText } from '../../config/catalogue/release.ts'
+import { versionText, type Release } from '../../config/catalogue/release.ts'
 import { openConditions, type Setup } from '../../advice/releases/exposure.ts'
 import { affects, type KnownBug } from '../../advice/releases/known-bug.ts'
 import { KNOWN_BUGS } from '../../advice/releases/known-bugs.ts'

@@ -1,11 +1,10 @@
 /** A rule is one row of data: the signals of a trouble, its consequences, and its texts with their releases. */
 import type { SignalId } from '../../config/signals/log-signals.ts'
 import { ATTEMPT_EFFECTS, DROP_EFFECTS } from '../inputs/client-effects.ts'
-import type { EvidenceSet } from './evidence-set.ts'
+import type { EvidenceSet, RaisedValue } from './evidence-set.ts'
 import type { Certainty, Impact, Incident } from './diagnosis.ts'
 import type { Finding } from './finding.ts'
 import type { SignalEvent } from '../inputs/observations.ts'
-import type { RaisedValue } from './evidence-set.ts'
 
 /** Null, undefined, false and '' mean unknown or untrue. */
 export type Facts<Name extends string = string> = Readonly<Record<Name, string | number | boolean | null | undefined>>

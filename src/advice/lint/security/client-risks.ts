@@ -13,10 +13,9 @@ import {
   requiresLogin,
   tlsPort,
   whoReachesClients,
+  type ClientPort,
 } from './client-ports.ts'
-import type { ClientPort } from './client-ports.ts'
-import { CERTS_HINT, isOn } from './risk-check.ts'
-import type { RiskChecks } from './risk-check.ts'
+import { CERTS_HINT, isOn, type RiskChecks } from './risk-check.ts'
 
 const SUPER_DIGEST = 'DigestAuthenticationProvider.superDigest'
 /** They show sessions, clients and paths, or change the server. */

@@ -1,9 +1,7 @@
 /** Finds what a configuration leaves open to people who reach its ports or its machine. */
-import { Examination } from '../conclusions.ts'
-import type { Conclusions, Found } from '../conclusions.ts'
+import { Examination, type Conclusions, type Found } from '../conclusions.ts'
 import { findingOf } from '../finding.ts'
-import { SEVERITIES } from '../lint-rule.ts'
-import type { TypedFinding } from '../lint-rule.ts'
+import { SEVERITIES, type TypedFinding } from '../lint-rule.ts'
 import { lintRuns, RELEASE_DEFAULT } from '../lint.ts'
 import type { ServerView } from '../../../config/deployment/server-view.ts'
 import type { DeployedServer } from '../../../config/deployment/deployment.ts'
@@ -11,8 +9,7 @@ import type { Release } from '../../../config/catalogue/release.ts'
 import { CLIENT_RISKS } from './client-risks.ts'
 import { MACHINE_RISKS } from './machine-risks.ts'
 import { PEER_RISKS } from './peer-risks.ts'
-import { NO_LOCAL_FILES } from './risk-check.ts'
-import type { LocalFiles, RiskChecks } from './risk-check.ts'
+import { NO_LOCAL_FILES, type LocalFiles, type RiskChecks } from './risk-check.ts'
 import { RISK_TEXTS } from './risk-texts.ts'
 
 const CHECKS: RiskChecks = { ...CLIENT_RISKS, ...PEER_RISKS, ...MACHINE_RISKS }

@@ -5,7 +5,7 @@ import { hasStatedLoad } from '../../../plan/model/plan-traits.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import { hasNoticedSpikes, USED_CAPACITY } from '../../../harness/measure/result/metric.ts'
 import { isForSpeed, needsPairs } from '../../../tools/recommend/candidates/candidate.ts'
-import { isOverloaded } from '../../../tools/recommend/trials/survey.ts'
+import { isOverloaded, BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
 import { endingOf } from '../../../tools/recommend/decision/ending.ts'
 import {
   bothOf,
@@ -26,7 +26,6 @@ import {
 import { isClear, largestFirst, looksBetter } from '../../../tools/recommend/race/gain-rule.ts'
 import { gainIn } from '../../../tools/recommend/race/row.ts'
 import { valueText } from '../../../tools/recommend/trials/metric-effect.ts'
-import { BUSY_SHARE } from '../../../tools/recommend/trials/survey.ts'
 import { MEDIANS, SPIKES } from '../../../tools/recommend/trials/tests.ts'
 import { figuresText } from '../../../tools/recommend/trials/worth.ts'
 import { slowAnswer } from '../../config/latency/latency-document.ts'

@@ -4,12 +4,10 @@
  * next trial.
  */
 import { Prng } from '../../../base/kernel/prng.ts'
-import { isSamePoint, latinHypercube, mutated, randomPoint } from './coded-space.ts'
-import type { CodedSpace, Point } from './coded-space.ts'
+import { isSamePoint, latinHypercube, mutated, randomPoint, type CodedSpace, type Point } from './coded-space.ts'
 import { augmentedImprovement, normalShare } from './expected-improvement.ts'
 import { fitProcess } from './fit-process.ts'
-import { GaussianProcess } from './gaussian-process.ts'
-import type { Prediction, ProcessShape, Sample } from './gaussian-process.ts'
+import { GaussianProcess, type Prediction, type ProcessShape, type Sample } from './gaussian-process.ts'
 import { highest } from '../../../base/kernel/amounts.ts'
 
 /** A finished trial, as input for the search. */

@@ -1,9 +1,7 @@
 /** Fits the hyperparameters of a Gaussian process, with priors that suit a few dozen trials. */
 import type { Prng } from '../../../base/kernel/prng.ts'
-import { normal } from './coded-space.ts'
-import type { CodedDimension } from './coded-space.ts'
-import { GaussianProcess } from './gaussian-process.ts'
-import type { ProcessShape, Sample } from './gaussian-process.ts'
+import { normal, type CodedDimension } from './coded-space.ts'
+import { GaussianProcess, type ProcessShape, type Sample } from './gaussian-process.ts'
 
 /*
  * The hyperparameters as free numbers: the logarithms of the length scales, then of the noise and the bias.

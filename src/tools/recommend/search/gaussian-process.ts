@@ -6,8 +6,7 @@ import { CholeskyDecomposition, Matrix } from 'ml-matrix'
 
 import { assert } from '../../../base/kernel/assert.ts'
 import type { CodedDimension, Point } from './coded-space.ts'
-import { similarity } from './kernel.ts'
-import type { KernelShape } from './kernel.ts'
+import { similarity, type KernelShape } from './kernel.ts'
 
 export interface Sample {
   readonly point: Point
