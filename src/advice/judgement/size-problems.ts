@@ -79,7 +79,10 @@ export function sizeProblems(sizing: Sizing, view: ServerView | null): readonly 
   const problemOf = (
     parts: Pick<SizeProblem, 'rule' | 'key' | 'title' | 'effect' | 'fixes' | 'assumption' | 'filler'>,
   ): SizeProblem => {
-    const finding = { ...parts, severity: 'warning', message: parts.title } as const
+    const { key, title: message, assumption } = parts
+    // The other titles show their doubt themselves.
+    const title = key === PURGE_KEY && assumption ? `${message}, and can fill the disk if ${assumption}` : message
+    const finding = { ...parts, severity: 'warning', title, message } as const
     return { ...finding, source: 'sizes', harm: harmOf(finding), mend: mendOf(parts.fixes, view) }
   }
   const ofSizes = sizing.sizes

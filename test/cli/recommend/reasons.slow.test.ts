@@ -84,3 +84,21 @@ test('--quick takes the write rate of a workload, unless the user states one', a
   expect(await screenWith()).toMatch(/Sized for .*\b\d\d(\.\d)? writes\/s.*workload kafka-like/)
   expect(await screenWith('--average-writes', '900')).toContain('900 writes/s')
 })
+
+test('a headline about a daily purge says which volume is too small for it', async () => {
+  const facts = ['--tree', '1000000x1KiB', '--average-writes', '500', '--heap', '4GiB']
+  const { screen } = await adviceFor(`${PLAIN}${PURGE}\n`, 'zoo.cfg', ...facts)
+  expect(screen).toMatch(
+    /^Old snapshots pile up between two purges, and can fill the disk if the volume has less than [\d.]+ TiB\./,
+  )
+})
+
+test('a saved result of release 0.11.0 keeps the setting that saves a larger volume', async () => {
+  const saved = readFileSync(new URL('journals/quick-0.11.0.json', import.meta.url), 'utf8')
+  const { stdout } = await zktune('report', folderWith({ 'result.json': saved }))
+  const screen = stdout.replaceAll(/\s+/g, ' ')
+  expect(screen).toMatch(/^Snapshots fill the volume of 20 GiB unless you accept an hourly purge\./)
+  expect(screen).toContain(
+    'With --accept purge, the files take about 4.6 GiB of your 20 GiB. Otherwise the volume needs 206 GiB.',
+  )
+})
