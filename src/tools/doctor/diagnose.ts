@@ -92,11 +92,13 @@ export function diagnose(parts: DiagnosisParts): Diagnosis {
     ...inputs.listings.flatMap(listingEvents),
   ]
   const memberCount = view?.lines.filter(({ key }) => key.startsWith('server.')).length ?? 0
+  const roles = inputs.answers.map(({ answer }) => answer.counters.get('server_state'))
   const given = {
     hasSnapshot: (data?.sizes ?? []).some(({ snapshot }) => snapshot !== null),
     hasMetrics: inputs.answers.length > 0,
     servesNow: inputs.answers.some(({ live }) => live !== null),
     isWholeNow: isWholeNow(inputs.answers, memberCount),
+    isStandalone: memberCount <= 1 && roles.length > 0 && roles.every((role) => role === 'standalone'),
     hasConfiguration: view !== null,
     memberCount,
   }

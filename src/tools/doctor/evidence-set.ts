@@ -60,6 +60,8 @@ interface GivenInputs {
   readonly servesNow: boolean
   /** The running servers show that every member serves. */
   readonly isWholeNow: boolean
+  /** Every answer comes from a standalone server, and the configuration lists no other. */
+  readonly isStandalone: boolean
   /** The servers in the configuration; 0: unknown. */
   readonly memberCount: number
 }
@@ -70,6 +72,7 @@ const ONLY_LOGS: GivenInputs = {
   hasConfiguration: false,
   servesNow: false,
   isWholeNow: false,
+  isStandalone: false,
   memberCount: 0,
 }
 

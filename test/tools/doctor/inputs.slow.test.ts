@@ -232,3 +232,14 @@ test.each([
   expect(inputs[0]?.kind).not.toBe('unknown')
   expect(incidents[0]?.kind).toBe(kind)
 })
+
+test.each([
+  ['leader', true],
+  ['standalone', false],
+])('a large tree needs a longer initLimit only in an ensemble: %s', async (role, isShort) => {
+  const { incidents } = await diagnosisOf({
+    'zoo.cfg': ['tickTime=2000', 'initLimit=10', 'syncLimit=5', 'dataDir=/srv/zk', 'clientPort=2181'],
+    'mntr.txt': [`zk_server_state\t${role}`, 'zk_znode_count\t1000000', 'zk_approximate_data_size\t1000000000'],
+  })
+  expect(incidents.some(({ kind }) => kind === 'init-limit')).toBe(isShort)
+})

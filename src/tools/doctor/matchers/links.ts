@@ -75,7 +75,8 @@ export function initLimit({ evidence, open, follow }: RuleInput): RuleMatch<Init
     fullSyncMs(snapshotBytesOf({ znodes: tree?.limit || 0, dataBytes: tree?.amount ?? 0 })),
   )
   const hasFailed = failures.length > 0
-  if (!hasFailed && (limitMs === null || !isInitLimitTooShort(limitMs, neededMs))) return null
+  const isAtRisk = !evidence.given.isStandalone && limitMs !== null && isInitLimitTooShort(limitMs, neededMs)
+  if (!hasFailed && !isAtRisk) return null
   const size = load?.amount === neededMs ? load : tree
   const wantedMs = initLimitMsFor(Math.max(neededMs, hasFailed ? (limitMs ?? 20_000) : 0))
   const { facts, ...change } = limitOf(evidence, wantedMs)
