@@ -10,7 +10,6 @@ import { VOLUME_KEYS } from '../rollout/server-values.ts'
 import { shownValue } from '../../config/zoocfg/secrets.ts'
 import { isSame, runningValue, type RunningServer } from './drift.ts'
 import { isDerived, runningDeployment } from './running-settings.ts'
-import { HEAP_KEY } from '../sizing/provision.ts'
 
 export interface Arrival extends ValueChange {
   /** `partly`: some servers have another value. `unseen`: no server has another value, but not all of them report it. */
@@ -19,12 +18,14 @@ export interface Arrival extends ValueChange {
   readonly running: readonly { readonly server: string; readonly value: string | null; readonly hasArrived: boolean }[]
 }
 
+const HEAP = 'jvm.heapMiB'
+
 export function arrivalOf({ key, from, to }: ValueChange, servers: readonly RunningServer[]): Arrival {
   const running = servers.flatMap((server) => {
     // A server spells a line of the members in its own way, so only their number counts.
     if (key.startsWith('server.')) return []
     // The options in a pod have the exact heap.
-    const reported = key === HEAP_KEY && server.pod?.valueOf(key) !== undefined ? undefined : valueOn(server, key)
+    const reported = key === HEAP && server.pod?.valueOf(key) !== undefined ? undefined : valueOn(server, key)
     const value = reported === undefined ? server.pod?.valueOf(key) : reported
     const hasArrived = value === undefined ? null : isAdvised(value, { key, from, to }, server)
     const isUnproven = hasArrived === true && reported === undefined && server.pod?.mayLackRestart(key) === true
@@ -54,7 +55,7 @@ function isAdvised(value: string | null, { key, from, to }: ValueChange, server:
   if (key === CORES_KEY) return false
   // A provisioner can round a volume up.
   if (VOLUME_KEYS.some((each) => each === key) && Number(to) > Number(from)) return Number(value) >= Number(to)
-  if (key === HEAP_KEY) {
+  if (key === HEAP) {
     // A JVM reports its maximum or a little less, which can fit the old and the new size.
     const fits = (size: string | null): boolean => isSame(key, size, value) && Number(value) <= 1.01 * Number(size) + 2
     if (value === from) return false

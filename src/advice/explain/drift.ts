@@ -14,7 +14,6 @@ import { readServerLine, type ServerLine } from '../../config/zoocfg/server-line
 import { effectiveJvm } from './effective-jvm.ts'
 import { defaultText, effectiveValue, type EffectiveValue, effectiveValues, type ValueOrigin } from './effective.ts'
 import { confSettings, isDerived, type ReportedSettings } from './running-settings.ts'
-import { HEAP_KEY } from '../sizing/provision.ts'
 
 /** The limits and settings in the pod of a server, by the key of a change. */
 export interface PodValues {
@@ -56,6 +55,7 @@ export interface DriftReport {
 const OWN_KEYS = ['clientPort', 'secureClientPort', 'dataDir', 'dataLogDir']
 const BIND_ADDRESSES = ['admin.serverAddress', 'metricsProvider.httpHost']
 const ON_EVERY_MACHINE = /^(?:\[?[0.:]+1?\]?|127\.0\.0\.1|localhost)$/i
+const HEAP = 'jvm.heapMiB'
 const RELEASE = 'release'
 /** Some collectors leave a survivor space out of the heap that they report. */
 const HEAP_TOLERANCE = 0.15
@@ -213,7 +213,7 @@ function reportedValues(server: RunningServer): ReadonlyMap<string, string | nul
     if (findKnob(key) !== null && key !== 'peerType') values.set(key, value)
   for (const line of reportedLines(server)) values.set(`server.${line.id}`, memberText(line))
   if (release !== null) values.set(RELEASE, release)
-  if (heapBytes !== null) values.set(HEAP_KEY, String(Math.round(heapBytes / 2 ** 20)))
+  if (heapBytes !== null) values.set(HEAP, String(Math.round(heapBytes / 2 ** 20)))
   return values
 }
 
@@ -245,8 +245,8 @@ function statedValue(key: string, view: ServerView): Pair['stated'] | null {
     const value = release?.patch === undefined ? null : `${release.major}.${release.minor}.${release.patch}`
     return value === null ? null : { value, origin: { kind: 'derived', rule: 'tag of the image' } }
   }
-  if (key === HEAP_KEY) {
-    const heap = effectiveJvm(view.files).find((each) => each.key === HEAP_KEY)
+  if (key === HEAP) {
+    const heap = effectiveJvm(view.files).find((each) => each.key === HEAP)
     return heap !== undefined && isWritten(heap.origin) && NUMBER.test(heap.value ?? '') ? heap : null
   }
   const knob = findKnob(key)
@@ -268,7 +268,7 @@ function isWritten({ kind }: ValueOrigin): boolean {
 
 export function isSame(key: string, one: string | null, other: string | null): boolean {
   if (one === null || other === null) return one === other
-  if (key === HEAP_KEY) return Math.abs(Math.log(Number(one) / Number(other))) <= HEAP_TOLERANCE
+  if (key === HEAP) return Math.abs(Math.log(Number(one) / Number(other))) <= HEAP_TOLERANCE
   if (NUMBER.test(one) && NUMBER.test(other)) return Number(one) === Number(other)
   if (key.startsWith('server.') && [one, other].some((line) => ANY_HOST.test(line)))
     return withoutHost(one) === withoutHost(other)
@@ -290,5 +290,5 @@ function withoutHost(line: string): string {
 }
 
 function unitOf(key: string): string | null {
-  return key === HEAP_KEY ? 'MiB' : (findKnob(key)?.unit ?? null)
+  return key === HEAP ? 'MiB' : (findKnob(key)?.unit ?? null)
 }

@@ -5,7 +5,6 @@ import { findKnob } from '../../config/catalogue/catalogue.ts'
 import type { ServerView } from '../../config/deployment/server-view.ts'
 import { SYNC_WINDOW_MIN_MS, TICK_MIN_MS } from '../lint/time-limits.ts'
 import { effectiveValue } from './effective.ts'
-import { PURGE_KEY } from '../sizing/provision.ts'
 
 /** Each follows the name of a configuration: `needs less disk space`. */
 interface Trade {
@@ -29,12 +28,12 @@ interface Rule {
   readonly less: Trade
 }
 
+const PURGE = 'autopurge.purgeInterval'
 const MORE_SPACE = 'needs more disk space'
 const LESS_SPACE = 'needs less disk space'
 
 const orUnlimited = (value: number): number => (value > 0 ? value : Infinity)
-const whilePurging = (value: number, server: ServerView): number | null =>
-  numberOf(PURGE_KEY, server) > 0 ? value : null
+const whilePurging = (value: number, server: ServerView): number | null => (numberOf(PURGE, server) > 0 ? value : null)
 const ticksMs = (ticks: number, server: ServerView): number | null =>
   server.isDistributed ? ticks * server.tickTimeMs : null
 const times = (start: string) => (after: number, before: number) =>
@@ -45,7 +44,7 @@ const connections = (per: string) => (after: number) =>
 /** The most important first. */
 const RULES: readonly Rule[] = [
   {
-    key: PURGE_KEY,
+    key: PURGE,
     amountOf: (hours) => Number(hours > 0),
     text: (isOn) => (isOn === 1 ? 'purges, so the disk does not fill' : 'no purge, so the disk fills'),
     more: { gain: 'purges old snapshots before the disk fills' },
@@ -86,7 +85,7 @@ const RULES: readonly Rule[] = [
     less: { gain: 'can end dead sessions sooner', loss: 'cuts long session timeouts' },
   },
   {
-    key: PURGE_KEY,
+    key: PURGE,
     amountOf: whilePurging,
     text: (after, before) => `purges every ${after} h instead of ${before} h`,
     more: { loss: 'collects more files between two purges' },
@@ -144,7 +143,7 @@ export function operatorEffects(one: ServerView, other: ServerView): readonly Op
 /** A clause for a setting with another value, but without an `OperatorEffect`; null: it has no rule. */
 export function plainEffect(key: string, other: ServerView): string | null {
   if (key === 'autopurge.snapRetainCount')
-    return numberOf(PURGE_KEY, other) > 0
+    return numberOf(PURGE, other) > 0
       ? `the purge keeps ${grouped(numberOf(key, other))} snapshots`
       : 'no effect without a purge'
   if (key !== 'syncLimit' && key !== 'initLimit') return null
