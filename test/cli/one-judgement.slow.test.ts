@@ -130,3 +130,11 @@ test.each([
   expect(outcome(await advise())).toEqual([true, true])
   expect(outcome(await advise('--ignore', rule))).toEqual([false, false])
 })
+
+test('a follower that cannot return is worse than an even number of voters', async () => {
+  const settings = { 'autopurge.purgeInterval': '1', snapshotSizeFactor: '-1' }
+  const { folder, config } = inputsOf({ ...SOUND, format: 'zoo.cfg', voters: 4, data: undefined, settings })
+  const facts = ['--tree', '2000000x500B', '--heap', '16GiB', '--output', join(folder, 'advice')]
+  const { problems } = await json<QuickRecommendation>('recommend', config, '--quick', ...facts)
+  expect(problems.map(({ rule }) => rule)).toEqual(['init-window-too-short', 'even-number-of-voters'])
+})

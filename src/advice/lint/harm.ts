@@ -38,6 +38,8 @@ const CONSEQUENCES: readonly (readonly RuleId[])[] = [
   // A server stops, sooner or later.
   ['whole-heap-vs-ram', 'heap-too-small', 'volume-too-small'],
   ['autopurge-disabled', 'purge-interval-long', 'prealloc-large', 'health-check-fails', 'log-files-unbounded'],
+  // A follower cannot return.
+  ['init-window-too-short'],
   // Strangers get access.
   [
     'jmx-open',
