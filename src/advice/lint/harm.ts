@@ -39,7 +39,7 @@ const CONSEQUENCES: readonly (readonly RuleId[])[] = [
   ['whole-heap-vs-ram', 'heap-too-small', 'volume-too-small'],
   ['autopurge-disabled', 'purge-interval-long', 'prealloc-large', 'health-check-fails', 'log-files-unbounded'],
   // A follower cannot return.
-  ['init-window-too-short'],
+  ['init-window-too-short', 'init-below-sync'],
   // Strangers get access.
   [
     'jmx-open',
