@@ -14,7 +14,7 @@ test('steps 5 to 7 of the tutorial recommend a change, rehearse it and find it a
   expect(await run(`${install} --maven`)).toContain(release)
 
   const advice = await run(blockOf(5, 1).script)
-  if (/snapCount=.*needs --accept|fewer-snapshots: /.test(advice))
+  if (!/^\+snapCount=/m.test(await run('cat advice/changes.diff')))
     await run('zktune recommend --resume advice --accept fewer-snapshots')
   expect(await run('cat advice/changes.diff'), advice).toMatch(/^\+snapCount=/m)
   await run('ls advice/report.html advice/plan/CHECKLIST.md')
