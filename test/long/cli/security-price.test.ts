@@ -23,7 +23,8 @@ test('a security target has a measured cost, which a resumed search keeps', asyn
   const measured = prices()
   expect(measured?.[0]?.costs.map(({ opensPerSecond }) => (opensPerSecond ?? 0) > 0)).toEqual([true, true])
 
-  expect((await zktune('recommend', '--resume', advice, '--accept', 'mtls-everything')).code).toBe(0)
+  const resumed = await zktune('recommend', '--resume', advice, '--accept', 'mtls-everything')
+  expect(resumed.code, resumed.stdout + resumed.stderr).toBe(0)
   expect(prices()).toEqual(measured)
   expect(read('zoo.cfg')).toMatch(/^sslQuorum=true$/m)
   expect(read('zoo.cfg')).not.toMatch(/^clientPort/m)

@@ -159,11 +159,11 @@ interface PublishedRow extends RaceRow {
 }
 
 interface PublishedChoice extends PricedChoice {
-  /** Where its values come from. */
-  readonly valueSource: ValueSource
+  /** Where its values come from. Absent in a journal. */
+  readonly valueSource?: ValueSource
 }
 
 interface PublishedTargetPrice extends TargetPrice {
-  /** Where its values come from. */
-  readonly valueSource: ValueSource
+  /** Where its values come from. Absent in a journal. */
+  readonly valueSource?: ValueSource
 }
