@@ -108,7 +108,7 @@ function print([figure, printed, all]: Row): void {
   )
 }
 
-/** `compare` forces its snapshots, and the plain servers write their own. */
+/** Both write their own snapshots, because zktune prints no times of forced ones. */
 async function spikes(znodes = 0, snapCount = 0, rate = 0): Promise<readonly Row[]> {
   const plain = await wholeCycles(znodes, snapCount, rate)
   const flags = [

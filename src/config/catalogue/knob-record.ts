@@ -42,7 +42,7 @@ export interface KnobRecord extends Knob {
 /** Names as in `--metric`. */
 export type SettingMetric =
   | `${'read' | 'write'}.p50`
-  | `snapshot.${'size' | 'duration' | 'perDay'}`
+  | `snapshot.${'size' | 'perDay'}`
   | `disk.${'writtenPerDay' | 'space'}`
   | `${'wait' | 'expired'}.${'crash' | 'hang'}`
   | 'restart.withData'

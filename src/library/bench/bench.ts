@@ -16,7 +16,7 @@ import type { Caller } from '../call/caller.ts'
 import { startNotes } from '../../plan/gaps/plan-gaps.ts'
 import { planFor } from '../plan/planner.ts'
 import { interruptibly } from '../../base/io/interruptibly.ts'
-import { CYCLE_PERCENTILES } from '../../harness/measure/costs/cost-metrics.ts'
+import { CYCLE_PERCENTILES, SPIKE_HEIGHT } from '../../harness/measure/costs/cost-metrics.ts'
 
 interface PlannedBench {
   readonly plan: RunPlan
@@ -56,8 +56,8 @@ export async function planBench(given: BenchFlags, caller: Caller, problems: Pro
   )
   plannedFaults(plan)
   checkReleaseFlag(flags.zookeeperVersion, plan.engine, caller.settings)
-  // A threshold needs its percentile, however long the cycles take.
-  const needsWholeCycles = costsAmong(thresholds).some((name) => CYCLE_PERCENTILES.includes(name))
+  // A threshold needs its latency, however long the cycles take.
+  const needsWholeCycles = costsAmong(thresholds).some((name) => [...CYCLE_PERCENTILES, SPIKE_HEIGHT].includes(name))
   const costs = [
     ...costsForFlag(flags.costs, plan),
     ...(needsWholeCycles ? CYCLE_PERCENTILES : usualCycleCosts(flags.costs, plan)),

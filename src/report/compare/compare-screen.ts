@@ -18,6 +18,7 @@ import { answerSentences, leadingComparison, verdictReason, verdictWord } from '
 import { compareDocument, figuresTable, LEADING_NOTES, MINOR_NOTES, subjectOf } from './compare-document.ts'
 import { baselineName, designLines, intervalText, ratioNote, ratioText, shownFigures } from './compare-figures.ts'
 import { costsTable } from './costs-table.ts'
+import { missedSpikesText } from './cycle-note.ts'
 import { limitLines } from './method-text.ts'
 import { commandForApache, nextComparison } from './next-comparison.ts'
 import { runWarnings } from './run-warnings.ts'
@@ -73,6 +74,7 @@ function itemsOf(result: CompareResult, leading: ArmComparison): Record<'require
   ])
   const others =
     dangers.length > 1 ? `zktune lint shows ${counted(dangers.length - 1, 'more risk')} of these files.` : null
+  const isByInterval = figures.some(({ sharedSnapshots }) => sharedSnapshots !== undefined)
   const plans = arms.map(({ plan }) => plan)
   return {
     required: [
@@ -87,7 +89,7 @@ function itemsOf(result: CompareResult, leading: ArmComparison): Record<'require
       ),
       ...at('warning', runWarnings(result)),
       ...at('answer', sentences),
-      ...at('note', limitLines(result, leading)),
+      ...at('note', [isByInterval ? null : missedSpikesText(result), ...limitLines(result, leading)]),
       ...at('warning', [...notesOf((kind) => LEADING_NOTES.includes(kind)), caveat && `${capitalised(caveat)}.`]),
       ...at('footnote', designLines(result, true)),
       ...at('metric', metrics),
@@ -103,9 +105,6 @@ function itemsOf(result: CompareResult, leading: ArmComparison): Record<'require
   }
 }
 
-/** These differ by a factor of two from one snapshot of the same tree to the next. */
-const OF_ONE_SNAPSHOT: readonly string[] = ['snapshot.duration', 'snapshot.latency']
-
 /** The costs of the trials after the pairs, the largest change first. */
 function changedCosts({ costs: [first, ...others] = [] }: CompareResult): readonly string[] {
   const changeOf = (metric: string, before: number | null): number => {
@@ -115,7 +114,6 @@ function changedCosts({ costs: [first, ...others] = [] }: CompareResult): readon
     return values.every((after) => after === before) ? 0 : Math.max(...distances)
   }
   return (first?.costs ?? [])
-    .filter(({ metric }) => !OF_ONE_SNAPSHOT.includes(metric))
     .toSorted((one, other) => changeOf(other.metric, other.value) - changeOf(one.metric, one.value))
     .map(({ metric }) => metric)
 }

@@ -9,22 +9,23 @@ import { sharedMachineText } from '../bench/cycle-text.ts'
 import { paragraph, type Document } from '../document/document.ts'
 import { HOUR_MS } from '../../base/kernel/units.ts'
 
-export function cycleNote({ arms, trials, comparisons }: CompareResult): Document {
+/** Empty unless snapshots can raise the latency, and the trials have not measured by how much. */
+export function missedSpikesText({ arms, trials, comparisons }: CompareResult): string {
+  const cycles = trials.flatMap(({ cycle }) => cycle ?? [])
+  const hasTail = comparisons.some(({ figures }) => figures.some((each) => each.metric === 'all.p99' && each.pairs > 0))
+  const isMissed =
+    cycles.length === 0 ? trials.some(({ snapshots }) => snapshots === 0) : cycles.some(({ isEstimate }) => isEstimate)
+  if (!hasTail || !isMissed || !arms.some(({ plan }) => hasCostlySnapshots(plan))) return ''
+  const cyclesMs = 2 * Math.max(0, ...cycles.map(({ intervalMs }) => intervalMs))
+  const time = cyclesMs === 0 ? '' : `, in up to ${durationText(cyclesMs, 2)} for each trial`
+  return `The trials were too short for a snapshot cycle, so the real p99 can be much higher. --metric cycle.p99 measures whole cycles${time}.`
+}
+
+export function cycleNote(result: CompareResult): Document {
+  const { arms, trials } = result
   const [first] = arms
-  if (first === undefined) return null
   const measured = trials.flatMap(({ cycle }) => cycle ?? [])
-  if (measured.length === 0) {
-    const hasTail = comparisons.some(({ figures }) =>
-      figures.some(({ metric, ratio }) => metric === 'all.p99' && ratio !== null),
-    )
-    const isMissed =
-      hasTail && arms.some(({ plan }) => hasCostlySnapshots(plan)) && trials.some(({ snapshots }) => snapshots === 0)
-    return paragraph(
-      isMissed
-        ? 'The trials were too short for a snapshot cycle, so the real p99 can be much higher. Add --metric spike.height to measure the spikes.'
-        : '',
-    )
-  }
+  if (first === undefined || measured.length === 0) return paragraph(missedSpikesText(result))
   const sides = arms.flatMap(({ label }) => {
     const own = trials.flatMap(({ arm, cycle }) => (arm === label ? (cycle ?? []) : []))
     const timeOf = (field: 'intervalMs' | 'snapshotMs'): string =>
@@ -33,16 +34,9 @@ export function cycleNote({ arms, trials, comparisons }: CompareResult): Documen
     const length = own.some(({ isEstimate }) => isEstimate) ? '' : `, which takes ${timeOf('snapshotMs')}`
     return `With ${armName(arms, label)}, each server writes a snapshot every ${timeOf('intervalMs')}${length}.`
   })
-  const cyclesMs = 2 * Math.max(...measured.map(({ intervalMs }) => intervalMs))
-  const hasWholeCycles = comparisons.some(({ figures }) => figures.some(({ metric }) => metric.startsWith('cycle.')))
-  const sentences = [
-    ...sides,
-    'The plain latencies cover only a short period, which can miss the snapshots.',
-    hasWholeCycles
-      ? ''
-      : `--metric cycle.p99 measures the p99 over whole cycles, which takes up to ${durationText(cyclesMs, 2)} for each trial.`,
-    sharedMachineText(first.plan, measured),
-  ]
+  const missed =
+    missedSpikesText(result) || 'The plain latencies cover only a short period, which can miss the snapshots.'
+  const sentences = [...sides, missed, sharedMachineText(first.plan, measured)]
   return paragraph(sentences.filter((text) => text !== '').join(' '))
 }
 

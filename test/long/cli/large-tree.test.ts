@@ -21,6 +21,7 @@ test(
     const intervalOf = (label: string) => trials.find(({ arm }) => arm === label)?.cycle?.intervalMs ?? NaN
     expect(intervalOf('B') / intervalOf('A')).toBeCloseTo(10, -1)
     expect(trials.map(({ cycle }) => cycle?.isEstimate)).toEqual([true, true, true, true])
+    expect(comparisons[0]?.figures.find(({ metric }) => metric === 'spike.height')?.value).toBeNull()
     expect(notes.map(({ text }) => text).join()).toContain('kept its servers running')
   },
   2 * TIMEOUT_MS,

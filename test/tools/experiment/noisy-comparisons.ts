@@ -82,7 +82,7 @@ export const keptComparison =
     })
     const latencyMarks = { p50: 'shared-cores', p99: 'shared-cores' } as const
     const spikes = { slowestUs: 500_000, everyMs: 18_000 }
-    const cycle = { intervalMs: 54_000, snapshotMs: 4_000, share: 0.2, betweenP99Us: 20_000, isEstimate: true, spikes }
+    const cycle = { intervalMs: 54_000, snapshotMs: 4_000, share: 0.2, betweenP99Us: 20_000, isEstimate: false, spikes }
     const [figures = []] = judgeMetrics(
       asked,
       trials.map((each) => ({ ...each, cycle, ...(hasBusyCores && { latencyMarks }) })),

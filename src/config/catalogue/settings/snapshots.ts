@@ -258,6 +258,6 @@ export const SNAPSHOT_SETTINGS = knobRecords('snapshot', [
       range: { kind: 'words', words: [''] },
       trades: 'less CPU time without compression; more data written to disk',
     },
-    metrics: ['snapshot.size', 'snapshot.duration'],
+    metrics: ['snapshot.size'],
   },
 ])

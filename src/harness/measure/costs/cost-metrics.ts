@@ -183,10 +183,11 @@ interface ReplayedLog {
 export const CYCLE_TAIL = 'cycle.p99'
 export const SPIKE_RATE = 'spike.perHour'
 export const SPIKE_HEIGHT = 'spike.height'
-/** These need whole cycles. */
 export const CYCLE_PERCENTILES: readonly CostName[] = ['cycle.p50', CYCLE_TAIL, 'cycle.p999']
-/** A few forced snapshots give these. */
+/** Only the rate has a value without whole cycles. */
 export const SPIKE_COSTS: readonly CostName[] = [SPIKE_RATE, SPIKE_HEIGHT]
+/** A forced snapshot can take three times as long as a server's own, so a run measures these only if the user names them. */
+export const FORCED_TIMES: readonly CostName[] = ['snapshot.duration', 'snapshot.latency']
 export const CYCLE_COSTS: readonly CostName[] = [...CYCLE_PERCENTILES, ...SPIKE_COSTS]
 
 /** The time from one snapshot of a server to its next. */
@@ -206,7 +207,7 @@ export interface SnapshotCycle {
    * to the next. Absent in the results of earlier releases.
    */
   readonly spikes?: { readonly slowestUs: number; readonly everyMs: number }
-  /** True: the snapshots were forced, so no percentile covers a cycle. False: the run had whole cycles. */
+  /** True: the snapshots were forced, so `snapshotMs`, `share` and `slowestUs` can be several times too high. False: whole cycles. */
   readonly isEstimate: boolean
   /** The number of whole snapshots that were measured. */
   readonly snapshots?: number
@@ -285,8 +286,9 @@ export function medianCost(all: readonly [CostResult, ...CostResult[]]): CostRes
 }
 
 /** Whether the slowest request of a spike stands out from the tail between snapshots. */
-export function hasNoticedSpikes({ spikes, betweenP99Us }: SnapshotCycle): boolean {
-  const { factor, addedUs } = THRESHOLDS.spike
+export function hasNoticedSpikes({ spikes, betweenP99Us, isEstimate }: SnapshotCycle): boolean {
+  const { factor, addedUs, forcedFactor } = THRESHOLDS.spike
   const usualUs = betweenP99Us ?? 0
-  return spikes !== undefined && spikes.slowestUs >= Math.max(factor * usualUs, usualUs + addedUs)
+  const leastUs = (spikes?.slowestUs ?? 0) / (isEstimate ? forcedFactor : 1)
+  return leastUs >= Math.max(factor * usualUs, usualUs + addedUs)
 }

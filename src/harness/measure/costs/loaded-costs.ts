@@ -5,7 +5,7 @@ import { diskUse } from '../../../advice/sizing/disk-use.ts'
 import type { Ensemble, ServerControl } from '../../ensemble/ensemble.ts'
 import type { GeneratorPool, OpenPoolLoad, PoolPhase } from '../generators/generator-pool.ts'
 import { settledServers } from '../run/server-return.ts'
-import { CYCLE_COSTS, measuredCost, missingCost, type CostName, type CostResult } from './cost-metrics.ts'
+import { CYCLE_COSTS, FORCED_TIMES, measuredCost, missingCost, type CostName, type CostResult } from './cost-metrics.ts'
 import { FootprintWatch } from './footprint-watch.ts'
 import { forceSnapshot, type ForcedSnapshot } from './forced-snapshot.ts'
 import { measureLogGrowth, type LogGrowth } from './log-growth.ts'
@@ -29,8 +29,7 @@ interface CostLoad {
 
 const MEMORY_WATCH_MS = 1_000
 const SLOWDOWN_UNDER_LOAD_MAX = 5
-const TIMES_OF_SNAPSHOT: readonly CostName[] = ['snapshot.duration', 'snapshot.latency']
-const OF_SNAPSHOT: readonly CostName[] = ['snapshot.size', ...TIMES_OF_SNAPSHOT]
+const OF_SNAPSHOT: readonly CostName[] = ['snapshot.size', ...FORCED_TIMES]
 /** A server writes one at its start. */
 const COLD_SNAPSHOTS = 2
 const OF_DISK: readonly CostName[] = ['disk.writtenPerDay', 'disk.space', 'snapshot.perDay']
@@ -84,7 +83,7 @@ export class LoadedCosts implements AsyncDisposable {
     let snapshot = this.#memory && (await takeSnapshot())
     if (this.#memory !== null) costs.push(await peakMemory(this.#memory))
     const hasCycle = shownLoad !== null && this.#wants(CYCLE_COSTS)
-    const hasLargeTimes = this.#wants(TIMES_OF_SNAPSHOT) && hasLargeSnapshots(this.#plan)
+    const hasLargeTimes = this.#wants(FORCED_TIMES) && hasLargeSnapshots(this.#plan)
     if (hasCycle) onPhase(CYCLE_PHASE)
     if (this.#plan.engine === 'apache' && (hasCycle || hasLargeTimes)) await this.#ageServers(signal)
     if (hasCycle) {
@@ -136,7 +135,7 @@ export class LoadedCosts implements AsyncDisposable {
   #needsOnlySize(load: PoolPhase['load']): boolean {
     const plan = this.#plan
     return (
-      this.#names.every((name) => OF_DISK.includes(name) || !WITH_SNAPSHOT.includes(name)) &&
+      !this.#wants(['memory.peak', ...FORCED_TIMES]) &&
       load.kind === 'open' &&
       hasLargeSnapshots(plan) &&
       snapshotIntervalMs(plan, load.ratePerSecond) >= SLOWDOWN_UNDER_LOAD_MAX * expectedSnapshotMs(plan)

@@ -6,7 +6,8 @@ import { stateStartMs } from '../../../plan/model/state-time.ts'
 import { pauseObstacle } from '../../ensemble/process-pauses.ts'
 import { RECOVERY_VOTERS_MIN, tickTimeMs, ticksOf } from '../run/server-return.ts'
 import { longestTimeoutMs } from './client-mix.ts'
-import { CYCLE_COSTS, clientCostsOf, costNamed, COSTS, faultCostsOf, type Cost, type CostName } from './cost-metrics.ts'
+import { CYCLE_COSTS, clientCostsOf, costNamed, COSTS, faultCostsOf, FORCED_TIMES } from './cost-metrics.ts'
+import type { Cost, CostName } from './cost-metrics.ts'
 import { hasCostlySnapshots, hasFixedRate } from '../../../plan/model/planned-cycle.ts'
 import { cycleEffortOf, cycleMeasurementMs, type CostEffort } from './snapshot-cycle.ts'
 import { meanLogTransactions } from '../../../advice/sizing/snapshot-model.ts'
@@ -61,7 +62,11 @@ export function dependsOnLog(name: CostName, { engine }: Pick<RunPlan, 'engine'>
 /** Without the latencies over a snapshot cycle, which have their own condition: see `usualCycleCosts`. */
 export function possibleCosts(plan: RunPlan): readonly CostName[] {
   // The requests of a copy only resemble those of production, and can take a third more CPU time.
-  const omitted = [...CYCLE_COSTS, ...((plan.production?.inputs.length ?? 0) > 0 ? ['cpu.perRequest'] : [])]
+  const omitted = [
+    ...CYCLE_COSTS,
+    ...FORCED_TIMES,
+    ...((plan.production?.inputs.length ?? 0) > 0 ? ['cpu.perRequest'] : []),
+  ]
   return COSTS.flatMap((cost) => (obstacleOf(cost, plan) === null && !omitted.includes(cost.name) ? cost.name : []))
 }
 

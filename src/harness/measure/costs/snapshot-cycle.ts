@@ -1,4 +1,4 @@
-/** Measures the spikes of snapshots, and the latency over whole cycles. A cycle that is too long gets forced snapshots, and no percentiles. */
+/** Measures the latency over whole snapshot cycles. If they are too long, forced snapshots show only whether there are spikes. */
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import { HOUR_MS } from '../../../base/kernel/units.ts'
 import { PERCENTILES } from '../../../base/stats/percentiles.ts'
@@ -13,7 +13,6 @@ import { countedPauses } from '../run/gc-pauses.ts'
 import { settledServers } from '../run/server-return.ts'
 import {
   CYCLE_COSTS,
-  CYCLE_PERCENTILES,
   SPIKE_COSTS,
   SPIKE_HEIGHT,
   SPIKE_RATE,
@@ -46,7 +45,7 @@ interface CycleRun {
 /** A single run has minutes for its cycle, and repeats its outages. A trial is one of many, and takes only the time that it must. */
 export type CostEffort = 'run' | 'trial'
 
-/** `whole`: the user has named a percentile, so the run waits for whole cycles of any length. */
+/** `whole`: the user has named a latency, so the run waits for whole cycles of any length. */
 type CycleEffort = CostEffort | 'whole'
 
 /** The servers write their own snapshots during this load, or so many snapshots are forced. */
@@ -74,10 +73,11 @@ const BUSY_CORES_SHARE = 0.75
 const INTERVAL_MS = 100
 const REPORTED = ['p50', 'p99', 'p999'] as const
 
-/** A run asks for the spikes by default, and takes the percentiles only if its time allows. */
+/** The default costs include the rate of the spikes. Beside it, a latency that is a default too gets whole cycles only if time allows. */
 export function cycleEffortOf(names: readonly CostName[], effort: CostEffort): CycleEffort {
-  const has = (costs: readonly CostName[]): boolean => costs.some((name) => names.includes(name))
-  return has(CYCLE_PERCENTILES) && !(effort === 'run' && has(SPIKE_COSTS)) ? 'whole' : effort
+  const defaults = effort === 'run' ? CYCLE_COSTS : SPIKE_COSTS
+  const named = CYCLE_COSTS.filter((name) => !names.includes(SPIKE_RATE) || !defaults.includes(name))
+  return named.some((name) => names.includes(name)) ? 'whole' : effort
 }
 
 /** About how long `measureCycle` takes. */
@@ -200,10 +200,11 @@ class CycleRecording {
         ? missingCost(name, 'the load had too few requests')
         : { ...measuredCost(name, value, this.#run.load.ratePerSecond), cycle }
     const recorded = latencyWhere(this.phases, () => true)
+    const unmeasured = (name: CostName): CostResult =>
+      missingCost(name, `it needs two whole cycles, which take ${durationText(2 * intervalMs, 2)}`)
     const percentiles = REPORTED.map((percentile) => {
       const name = `cycle.${percentile}` as const
-      if (isEstimate)
-        return missingCost(name, `it needs two whole cycles, which take ${durationText(2 * intervalMs, 2)}`)
+      if (isEstimate) return unmeasured(name)
       if (percentile === 'p50' && hasBusyCores)
         return missingCost(name, 'the load kept all cores of the test machine busy')
       return costOf(name, recorded.percentileUs(PERCENTILES[percentile].perMille))
@@ -211,7 +212,7 @@ class CycleRecording {
     return [
       ...percentiles,
       costOf(SPIKE_RATE, spikes ? HOUR_MS / spikes.everyMs : null),
-      costOf(SPIKE_HEIGHT, spikes?.slowestUs ?? null),
+      isEstimate ? unmeasured(SPIKE_HEIGHT) : costOf(SPIKE_HEIGHT, spikes?.slowestUs ?? null),
     ]
   }
 

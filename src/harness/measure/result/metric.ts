@@ -31,9 +31,9 @@ export {
   clientCostsOf,
   CYCLE_COSTS,
   CYCLE_TAIL,
+  FORCED_TIMES,
   hasNoticedSpikes,
   measuredCost,
-  SPIKE_HEIGHT,
   SPIKE_RATE,
 } from '../costs/cost-metrics.ts'
 export type { CostName, CostResult, Metric, MetricUnit }

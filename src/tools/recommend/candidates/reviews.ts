@@ -154,6 +154,10 @@ export function reviewZgc({ java, measuresCycle, hasRate, cycle, production }: E
       dismissal:
         'A short trial has too few collections to judge a collector. Add --average-writes or --from to test it at your load.',
     }
+  if (cycle?.cycle?.isEstimate === true)
+    return {
+      dismissal: `A collector needs whole snapshot cycles, which take ${durationText(2 * cycle.cycle.intervalMs, 2)} for each trial. Test it with zktune compare and --metric spike.height.`,
+    }
   const dismissal = pauseMs === 0 && cycle !== undefined ? whyPausesAreSmall(cycle) : null
   if (dismissal !== null) return { dismissal }
   return {

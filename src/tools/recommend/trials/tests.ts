@@ -44,8 +44,6 @@ export const METRICS_OF: Readonly<Record<CostTest, readonly string[]>> = {
     'cpu.perRequest',
     'heap.live',
     'snapshot.size',
-    'snapshot.duration',
-    'snapshot.latency',
     'disk.writtenPerDay',
     'disk.space',
   ],

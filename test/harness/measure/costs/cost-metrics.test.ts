@@ -2,7 +2,13 @@ import { describe, expect, test } from 'vitest'
 import { stated, UNKNOWN_PRODUCTION } from '../../../../src/config/production/production.ts'
 import type { RunPlan } from '../../../../src/plan/model/plan.ts'
 import { LatencyHistogram } from '../../../../src/base/stats/latency-histogram.ts'
-import { COSTS, CYCLE_COSTS, measuredCost, missingCost } from '../../../../src/harness/measure/costs/cost-metrics.ts'
+import {
+  COSTS,
+  CYCLE_COSTS,
+  FORCED_TIMES,
+  measuredCost,
+  missingCost,
+} from '../../../../src/harness/measure/costs/cost-metrics.ts'
 import { latencyBetween } from '../../../../src/harness/measure/costs/forced-snapshot.ts'
 import { diskCosts } from '../../../../src/harness/measure/costs/loaded-costs.ts'
 import { checkCosts, costsForFlag, possibleCosts } from '../../../../src/harness/measure/costs/planned-costs.ts'
@@ -69,7 +75,7 @@ describe('names and thresholds', () => {
 
 describe('what a plan can measure', () => {
   test('refuses figures per day without a rate, and outages without a quorum', () => {
-    expect(possibleCosts(AT_RATE)).toHaveLength(COSTS.length - CYCLE_COSTS.length)
+    expect(possibleCosts(AT_RATE)).toHaveLength(COSTS.length - CYCLE_COSTS.length - FORCED_TIMES.length)
     expect(() => checkCosts(['disk.space'], { ...AT_RATE, load: { kind: 'closed' } })).toThrow('--rate')
     expect(() => checkCosts(['outage.hang'], { ...AT_RATE, voters: 2 })).toThrow('at least 3 voters')
     expect(possibleCosts({ ...AT_RATE, voters: 1 })).toContain('restart.withData')

@@ -58,14 +58,21 @@ test('there is no latency between snapshots if they fill the recording', () => {
 })
 
 test.each([
-  [400, 5, true],
-  [30, 1, false],
-  [400, 200, false],
-])('clients notice a spike of %i ms beside a p99 of %i ms: %s', (slowestMs, betweenMs, isNoticed) => {
-  const { cycle } = cycleOf(RECORDING, SNAPSHOTS, CONDITIONS) ?? expect.fail()
-  const spikes = { everyMs: 1, slowestUs: 1_000 * slowestMs }
-  expect(hasNoticedSpikes({ ...cycle, spikes, betweenP99Us: 1_000 * betweenMs })).toBe(isNoticed)
-})
+  [400, 5, 'forced', true],
+  [138, 5, 'forced', false],
+  [138, 5, 'own', true],
+  [30, 1, 'own', false],
+  [400, 200, 'own', false],
+])(
+  'clients notice a spike of %i ms beside a p99 of %i ms in %s snapshots: %s',
+  (slowestMs, betweenMs, kind, isNoticed) => {
+    const { cycle } = cycleOf(RECORDING, SNAPSHOTS, CONDITIONS) ?? expect.fail()
+    const spikes = { everyMs: 1, slowestUs: 1_000 * slowestMs }
+    expect(hasNoticedSpikes({ ...cycle, spikes, betweenP99Us: 1_000 * betweenMs, isEstimate: kind === 'forced' })).toBe(
+      isNoticed,
+    )
+  },
+)
 
 test('gives no cycle without a whole snapshot', () => {
   expect(cycleOf(RECORDING, SNAPSHOTS, { ...CONDITIONS, fromMs: 4_500, toMs: 7_500 })).toBeNull()

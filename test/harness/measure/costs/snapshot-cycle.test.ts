@@ -27,11 +27,12 @@ test('a single run does not wait for snapshots that are too short to move the p9
   expect(cycleMethod(planWith(50_000), 150_000, 'run')).toEqual({ snapshots: 2, gapMs: 0 })
 })
 
-test('a named percentile gets two whole cycles, however long they are', () => {
+test('a named latency gets two whole cycles, however long they are', () => {
   const methodFor = (names: readonly CostName[], effort: CostEffort) =>
     cycleMethod(planWith(300_000), 900_000, cycleEffortOf(names, effort))
   expect(methodFor(['cycle.p99'], 'trial')).toEqual({ loadMs: 1_800_000 })
   expect(methodFor(['cycle.p99', 'spike.height'], 'trial')).toEqual({ loadMs: 1_800_000 })
   expect(methodFor(CYCLE_COSTS, 'run')).toHaveProperty('snapshots')
-  expect(methodFor(['spike.height'], 'trial')).toHaveProperty('snapshots')
+  expect(methodFor(['spike.height'], 'trial')).toEqual({ loadMs: 1_800_000 })
+  expect(methodFor(['spike.perHour', 'spike.height'], 'trial')).toHaveProperty('snapshots')
 })

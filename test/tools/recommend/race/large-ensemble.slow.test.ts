@@ -9,7 +9,7 @@ const GIB = 2 ** 30
 
 /** @param spikeMs the slowest request of a spike. The p99 between snapshots is 20 ms */
 const costsWith =
-  (spikeMs: number, longestPauseMs = spikeMs) =>
+  (spikeMs: number, longestPauseMs = spikeMs, isEstimate = false) =>
   (lines: readonly string[]): readonly CostResult[] => {
     const factor = Number(lines.find((line) => line.startsWith('snapCount='))?.slice(10) ?? 100_000) / 100_000
     const cycle = {
@@ -17,7 +17,7 @@ const costsWith =
       snapshotMs: 4_000,
       share: 0.24 / factor,
       betweenP99Us: 20_000,
-      isEstimate: true,
+      isEstimate,
       gc: { count: 5, longestMs: longestPauseMs },
       spikes: { slowestUs: 1_000 * spikeMs, everyMs: (50_000 * factor) / 3 },
     }
@@ -75,6 +75,13 @@ test('another collector gets no pairs if the pauses are too short to explain the
   expect(short?.pairs).toEqual([])
   expect(short?.candidate.dismissal).toContain('40 ms')
   expect((await rowWith(400))?.pairs).not.toEqual([])
+})
+
+test('forced snapshots give no verdict on another collector', async () => {
+  const { recommendation } = await raced([], { costsOf: costsWith(600, 400, true) }, LARGE)
+  const row = recommendation.race.rows.find(({ candidate }) => candidate.name === 'zgc')
+  expect(row?.pairs).toEqual([])
+  expect(row?.candidate.dismissal).toContain('--metric spike.height')
 })
 
 test('without a budget, changes for peak throughput get only the first five minutes of a large tree', async () => {
