@@ -88,8 +88,8 @@ export interface ServerFootprint {
   readonly memoryBytes: number | null
   /** Size of each file of the transaction log without preallocated space, by path. */
   readonly logBytes: Readonly<Record<string, number>>
-  /** Size of each snapshot, the newest first. */
-  readonly snapshots: readonly { readonly bytes: number; readonly ageMs: number }[]
+  /** The newest first. */
+  readonly snapshots: readonly { readonly name: string; readonly bytes: number; readonly ageMs: number }[]
 }
 
 /** A fault of a disk, until its end. */

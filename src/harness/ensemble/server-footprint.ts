@@ -1,7 +1,7 @@
 /** The memory and the files of one server of this machine. Both engines name their files `log.…` and `snapshot.…`. */
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { proportionalMemoryBytes } from '../../base/io/process-totals.ts'
 import type { ServerFootprint } from './ensemble.ts'
 import type { ServerPaths } from './run-folders.ts'
@@ -14,11 +14,14 @@ const BLOCK_BYTES = 4_096
 export async function footprintOf(pid: number, paths: ServerPaths, dataFolder: string): Promise<ServerFootprint> {
   const logs = filesIn(join(paths.dataLogDir ?? paths.dataDir, dataFolder), /^log\./)
   const snapshots = snapshotsOf(paths, dataFolder)
-    .flatMap((path) => statSync(path, { throwIfNoEntry: false }) ?? [])
-    .toSorted((one, other) => other.mtimeMs - one.mtimeMs)
+    .flatMap((path) => {
+      const file = statSync(path, { throwIfNoEntry: false })
+      return file ? { name: basename(path), bytes: file.size, ageMs: Date.now() - file.mtimeMs } : []
+    })
+    .toSorted((one, other) => one.ageMs - other.ageMs)
   return {
     logBytes: Object.fromEntries(logs.map((path) => [path, usedBytes(path)])),
-    snapshots: snapshots.map(({ size, mtimeMs }) => ({ bytes: size, ageMs: Date.now() - mtimeMs })),
+    snapshots,
     memoryBytes: await proportionalMemoryBytes(pid),
   }
 }

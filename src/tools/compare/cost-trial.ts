@@ -1,5 +1,7 @@
 /** The trial after the pairs that measures the costs of one configuration. */
 import { atLevel } from '../../plan/workload/full-load.ts'
+import { findCost } from '../../harness/measure/costs/cost-metrics.ts'
+import { originOf } from '../../plan/model/origin.ts'
 import type { RunPlan } from '../../plan/model/plan.ts'
 import { withoutSteadyWarmup } from '../../plan/workload/steady-warmup.ts'
 import { possibleCosts } from '../../harness/measure/costs/planned-costs.ts'
@@ -10,8 +12,14 @@ import type { CompareRequest } from './compare-task.ts'
 
 /** For the figures per day, if the comparison has no rate. The table names it. */
 const ASSUMED_RATE = 1_000
-/** The load before the costs of settings gives no figure. */
-const LENGTH_SHARE = 0.2
+/** The length of a load that gives no figure. */
+export const UNMEASURED_SHARE = 0.2
+
+/** Whether all metrics are calculated from the rate, and from sizes that are measured after the load. */
+export function hasUnmeasuredLoad({ metrics, thresholds = [] }: CompareRequest, plan: RunPlan): boolean {
+  const isOfRate = metrics.every(({ name }) => findCost(name)?.needsRate === true)
+  return isOfRate && thresholds.length === 0 && originOf(plan, 'durationMs').kind === 'default'
+}
 
 /** @param rate the common one, per second @returns null if no cost is wanted */
 export function costTrialOf(
@@ -32,5 +40,5 @@ export function costTrialOf(
   const costs = possibleCosts(rated).filter((name) => settingMetrics.includes(name))
   return costs.length === 0
     ? null
-    : { plan: rated, options: { costs, effort: 'run', lengthShare: LENGTH_SHARE, probesDisks: false } }
+    : { plan: rated, options: { costs, effort: 'run', lengthShare: UNMEASURED_SHARE, probesDisks: false } }
 }

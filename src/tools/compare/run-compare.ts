@@ -19,7 +19,7 @@ import type { ArmCosts, CompareResult, TrialRecord } from './compare-result.ts'
 import { experimentOf, livingArms, nextLook } from './compare-rule.ts'
 import { checkRequest, type CompareRequest } from './compare-task.ts'
 import { isSize } from './compared-metric.ts'
-import { costTrialOf } from './cost-trial.ts'
+import { costTrialOf, hasUnmeasuredLoad, UNMEASURED_SHARE } from './cost-trial.ts'
 import { recordOf, withoutLatency, otherShareIn } from './trial-record.ts'
 import {
   isUnreachableHost,
@@ -267,6 +267,7 @@ class Comparison {
         arm,
       ),
       ...own,
+      ...(block > 0 && hasUnmeasuredLoad(this.#request, plan) && { lengthShare: UNMEASURED_SHARE }),
       ...(block > 0 && { costs: [...new Set(costs)] }),
       failover,
       connections:

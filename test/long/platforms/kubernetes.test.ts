@@ -112,7 +112,7 @@ describe.runIf(has('Kubernetes'))('a checklist on Kubernetes', { concurrent: tru
     expect(revisions.trim().split('\n')).toHaveLength(2)
     expect(await terminal.must('helm -n release get manifest zk')).toMatch(/cpu: 20m.*"1000000"/s)
     expect(await terminal.must('zktune diff advice k8s://release/zk')).not.toMatch(/not applied|not visible/)
-    await inEachPod(site, 'release', 'grep -x txnLogSizeLimitInKb=131072 /conf/zoo.cfg')
+    await inEachPod(site, 'release', 'grep -x snapshotSizeFactor=-1 /conf/zoo.cfg')
     const led = await inEachPod(site, 'release', 'cat /bitnami/zookeeper/led')
     const seconds = [
       startSeconds,

@@ -1,7 +1,7 @@
 /** At an ordinary rate, a trial would end long before the next snapshot. So it forces one, under load. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { untilAborted } from '../../../base/io/until-aborted.ts'
-import type { ServerControl, ServerFootprint } from '../../ensemble/ensemble.ts'
+import type { ServerControl } from '../../ensemble/ensemble.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 import { machineMs } from '../../load/machine-clock.ts'
 import type { GeneratorPool, PoolPhase } from '../generators/generator-pool.ts'
@@ -79,7 +79,7 @@ export async function forceSnapshot(
  *
  * @param sinceMs the time since the forced snapshot began
  */
-export function forcedSize(snapshots: ServerFootprint['snapshots'], sinceMs: number): number | null {
+export function forcedSize(snapshots: readonly { bytes: number; ageMs: number }[], sinceMs: number): number | null {
   const recent = snapshots.filter(({ ageMs }, at) => at === 0 || ageMs <= sinceMs)
   return recent.length === 0 ? null : Math.max(...recent.map(({ bytes }) => bytes))
 }

@@ -11,7 +11,7 @@ import { clientMix, longestTimeoutMs } from './client-mix.ts'
 import { clientCostsOf, faultCostsOf, measuredCost, medianCost, missingCost } from './cost-metrics.ts'
 import type { CostName, CostResult, LeaderFault } from './cost-metrics.ts'
 import type { LogGrowth } from './log-growth.ts'
-import { dependsOnLog, OUTAGE_REPEATS } from './planned-costs.ts'
+import { dependsOnLog, outageRepeats } from './planned-costs.ts'
 import { writeProductionLog } from './production-log.ts'
 import { measureRestarts, returnPatienceMs } from './restart-costs.ts'
 import { WaitingClients } from './waiting-clients.ts'
@@ -56,17 +56,11 @@ export class OutageCosts {
 
   /** @throws ZktuneError Interrupted; Timeout when the ensemble does not settle */
   async measure(): Promise<void> {
-    const { names, failover, effort, onPhase, signal } = this.#options
+    const { names, failover, effort, signal } = this.#options
     const ensemble = this.#ensemble
-    const repeats = OUTAGE_REPEATS[effort]
-    if (names.some((name) => name.startsWith('restart.') || dependsOnLog(name, this.#plan))) {
-      const { leader, followers } = await settledServers(ensemble, signal)
-      const server = followers.find((id) => hasQuorumWithout(this.#plan, id)) ?? followers[0] ?? leader
-      await this.#writeLog(server)
-      const writesPerSecond = this.#plan.production?.writesPerSecond?.value ?? null
-      const restarts = await measureRestarts(ensemble, names, { server, repeats, writesPerSecond, onPhase, signal })
-      this.#add(restarts.map((cost) => this.#withEarlierLog(cost)))
-    }
+    const repeats = outageRepeats(this.#plan, effort)
+    if (names.some((name) => name.startsWith('restart.') || dependsOnLog(name, this.#plan)))
+      await this.#measureRestarts(repeats)
     if (this.costs.some(({ value }) => value === null)) {
       const faults = [...faultCostsOf('hang'), ...faultCostsOf('crash')]
       return this.#add(faults.map((name) => missingCost(name, 'a restarted server did not come back')))
@@ -80,6 +74,20 @@ export class OutageCosts {
       await settledServers(ensemble, signal)
       last = await this.#measureFault('crash')
     }
+  }
+
+  /** The server that loses its data needs no log, and the others write theirs faster without it. So it stops first, and returns first. */
+  async #measureRestarts(repeats: number): Promise<void> {
+    const { names, onPhase, signal } = this.#options
+    const { leader, followers } = await settledServers(this.#ensemble, signal)
+    const spares = followers.filter((id) => hasQuorumWithout(this.#plan, id))
+    const [withData = followers[0] ?? leader, withoutData = withData] = spares
+    if (withoutData !== withData && names.includes('restart.withoutData'))
+      await this.#ensemble.control?.stop(withoutData)
+    await this.#writeLog(withData)
+    const writesPerSecond = this.#plan.production?.writesPerSecond?.value ?? null
+    const options = { servers: { withData, withoutData }, repeats, writesPerSecond, onPhase, signal }
+    this.#add((await measureRestarts(this.#ensemble, names, options)).map((cost) => this.#withEarlierLog(cost)))
   }
 
   /** Writes nothing if no cost depends on the log, or if the workload has no writes. */

@@ -2,6 +2,7 @@
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import { isByFlag, originOf } from '../../../plan/model/origin.ts'
+import { SIZE_LIMITS } from '../../../plan/model/size-limits.ts'
 import { stateStartMs } from '../../../plan/model/state-time.ts'
 import { pauseObstacle } from '../../ensemble/process-pauses.ts'
 import { RECOVERY_VOTERS_MIN, tickTimeMs, ticksOf } from '../run/server-return.ts'
@@ -20,8 +21,6 @@ const RESTART_MS = 3_000
 const RECONNECT_MS = 3_000
 /** For the estimate of the time. */
 const LOG_WRITES_PER_MS = 10
-/** Pairs repeat the restart and the crash of a trial. */
-export const OUTAGE_REPEATS: Readonly<Record<CostEffort, number>> = { run: 3, trial: 1 }
 /** Rates that differ by less are the same, apart from rounding. */
 const SAME_RATE = 0.02
 const WAITS: readonly CostName[] = ['wait.crash', 'wait.hang', 'meanWait.crash', 'meanWait.hang']
@@ -92,6 +91,12 @@ export function costsForFlag(flag: boolean | undefined, plan: RunPlan): readonly
   return (flag ?? (plan.production?.inputs.length ?? 0) > 0) ? possibleCosts(plan) : []
 }
 
+/** Pairs repeat the restart and the crash of a trial. The random waits of an election count for less beside a tree that is slow to load. */
+export function outageRepeats(plan: RunPlan, effort: CostEffort): number {
+  if (effort === 'trial') return 1
+  return stateStartMs(plan) >= SIZE_LIMITS.slowStartMs ? 2 : 3
+}
+
 /** About how long their measurement takes. */
 export function costsMs(names: readonly CostName[], plan: RunPlan, effort: CostEffort = 'trial'): number {
   const restartMs = RESTART_MS + stateStartMs(plan) / 2
@@ -99,7 +104,7 @@ export function costsMs(names: readonly CostName[], plan: RunPlan, effort: CostE
   const timeoutMs = longestTimeoutMs(plan)
   // A client waits for the frozen leader in its old connection, or in a new one after the election.
   const lateMs = Math.max((2 * timeoutMs) / 3 - silenceMs, timeoutMs / (plan.voters + plan.observers))
-  const repeats = OUTAGE_REPEATS[effort]
+  const repeats = outageRepeats(plan, effort)
   const logWrites = meanLogTransactions(loggedWriteBytes(plan.workload.shape), plannedStorage(plan))
   const steps: readonly (readonly [readonly CostName[], number])[] = [
     [faultCostsOf('crash'), repeats * OUTAGE_MS + (repeats - 1) * restartMs],

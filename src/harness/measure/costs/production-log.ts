@@ -10,6 +10,7 @@ import { plannedStorage } from '../../../plan/model/planned-storage.ts'
 import { RECORD_OVERHEAD_BYTES } from '../../../plan/workload/load/workload-detail.ts'
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Ensemble, ServerControl } from '../../ensemble/ensemble.ts'
+import { transactionsToReplay } from './log-growth.ts'
 import { clientOf } from '../generators/steady-clients.ts'
 import { ZooKeeperError } from '../../../protocol/client/zookeeper-error.ts'
 
@@ -35,7 +36,7 @@ const TRIES = 3
 const ENOUGH = 0.9
 
 /**
- * Has the server write a snapshot, and then writes as many transactions as its log has on average.
+ * Writes until the server has as many transactions after its snapshot as it has on average. A longer log gets a new snapshot first.
  * @returns false if the log is shorter, because it would take too long or too much space, or because writes have failed
  */
 export async function writeProductionLog(ensemble: Ensemble, task: LogTask): Promise<boolean> {
@@ -58,14 +59,16 @@ export async function writeProductionLog(ensemble: Ensemble, task: LogTask): Pro
       }
       await Promise.all(Array.from({ length: inFlight }, loop))
     }
+    const earlier = (plan.engine === 'apache' ? await transactionsToReplay(control, server) : null) ?? Infinity
     for (let tries = 0; tries < TRIES; tries++) {
-      await untilAborted(control.probe(server, 'snapshot'), signal)
+      const keepsLog = tries === 0 && earlier < writes
+      if (!keepsLog) await untilAborted(control.probe(server, 'snapshot'), signal)
       const startMs = performance.now()
       const hasNewerSnapshot = async (): Promise<boolean> => {
         const sinceMs = performance.now() - startMs
         return (await control.footprint(server)).snapshots.some(({ ageMs }) => ageMs < sinceMs)
       }
-      for (let done = 0; done === 0 || !(await hasNewerSnapshot()); done += STEP_WRITES) {
+      for (let done = keepsLog ? earlier : 0; done === 0 || !(await hasNewerSnapshot()); done += STEP_WRITES) {
         signal.throwIfAborted()
         if (done >= writes || performance.now() > endMs) return Math.min(done, writes) - failed >= ENOUGH * wanted
         await write(Math.min(STEP_WRITES, writes - done))

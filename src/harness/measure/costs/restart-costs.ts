@@ -12,7 +12,7 @@ import { measuredCost, medianCost, missingCost, type CostName, type CostResult }
 import { OtherClient } from './other-client.ts'
 
 interface RestartOptions {
-  readonly server: number
+  readonly servers: { readonly withData: number; readonly withoutData: number }
   readonly repeats: number
   /** In production; null: unknown. */
   readonly writesPerSecond: number | null
@@ -35,9 +35,11 @@ const MISSED_FACTOR = 2
 export async function measureRestarts(
   ensemble: Ensemble,
   names: readonly CostName[],
-  { server, repeats, writesPerSecond, onPhase, signal }: RestartOptions,
+  { servers, repeats, writesPerSecond, onPhase, signal }: RestartOptions,
 ): Promise<readonly CostResult[]> {
-  const wanted = RESTARTS.filter(({ name }) => names.includes(name))
+  // The server without data can be stopped already. If it is the only one, it needs its log first.
+  const order = servers.withData === servers.withoutData ? RESTARTS : RESTARTS.toReversed()
+  const wanted = order.filter(({ name }) => names.includes(name))
   const { control } = ensemble
   if (wanted.length === 0 || control === null) return []
   const timeoutMs = returnPatienceMs(ensemble)
@@ -46,6 +48,7 @@ export async function measureRestarts(
   const pauseMs = Math.min(WRITE_PAUSE_MS.most, Math.max(WRITE_PAUSE_MS.least, evenMs))
   const costs: CostResult[] = []
   for (const { name, lost, phase } of wanted) {
+    const server = lost === 'data' ? servers.withoutData : servers.withData
     onPhase(phase)
     try {
       const startsMs: number[] = []

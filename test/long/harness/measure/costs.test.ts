@@ -24,8 +24,8 @@ async function measure(plan: RunPlan, options: TrialOptions): Promise<MeasuredTr
 test.each(['builtin', 'apache'])('%s: measures every cost', async (engine) => {
   const settings = { tickTime: '1000', syncLimit: '3', 'autopurge.purgeInterval': '1' }
   const plan = overlaidPlan(readPlan({ ...LOAD, engine }), settings, 'test')
-  // These percentiles need more requests. `cli/large-tree` measures the p99.
-  const costs = COSTS.filter(({ name }) => !name.startsWith('cycle.'))
+  // These latencies need whole cycles. `cli/large-tree` measures the p99.
+  const costs = COSTS.filter(({ name }) => !name.startsWith('cycle.') && name !== 'spike.height')
   const names = costs.map(({ name }) => name)
   const { metrics, result } = await measure(plan, { costs: names })
   for (const { name, unit } of costs) if (unit !== 'percent') expect(metrics[name], name).toBeGreaterThan(0)
