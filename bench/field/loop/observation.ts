@@ -44,19 +44,12 @@ export async function failureFigures(site: Site, program: Service, load: Load, p
   // A new leader writes a snapshot before it serves.
   const second = await site.requiredLeader()
   const snapshotBytes = newestSnapshot(second).size
-  const snapshotMs = Number(
-    second
-      .read('server.log')
-      .match(/(?<=Snapshot taken in )\d+/g)
-      ?.at(-1),
-  )
   await spreadClients(site)
   progress('the leader hangs')
   const hang = await failLeader(site, 'hang')
   await spreadClients(site)
   return {
     'snapshot.size': snapshotBytes,
-    'snapshot.duration': snapshotMs,
     ...diskFigures(second, load, snapshotBytes),
     'restart.withData': median(restartsMs),
     // A JVM takes its memory gradually, so both sides need the same history.

@@ -111,8 +111,8 @@ export const THRESHOLDS = {
     staleMin: 5,
     alpha: 0.005,
   },
-  /** The slowest of some thousand requests is often several times their p99, so a spike must pass both. A forced one can be too high. */
-  spike: { factor: 5, addedUs: 50_000, forcedFactor: 4 },
+  /** The slowest of some thousand requests is often several times their p99, so a spike must pass both. See also `isOverstated`. */
+  spike: { factor: 5, addedUs: 50_000, overstatedFactor: 4 },
   gains: GAINS,
   prices: PRICES,
   /** Another size that grows by this much is marked as a price, and so is a time to which a longer log adds this much. */

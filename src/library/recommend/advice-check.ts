@@ -1,5 +1,4 @@
 /** Compares a saved recommendation with running servers. */
-import { mean } from 'simple-statistics'
 import { throwProblems, type Problem } from '../../base/kernel/problems.ts'
 import { arrivalOf } from '../../advice/explain/arrival.ts'
 import { runningValue, type RunningServer } from '../../advice/explain/drift.ts'
@@ -7,7 +6,6 @@ import { isClusterAddress } from '../../config/formats/cluster-address.ts'
 import { factsFrom, type Facts } from '../../config/production/production.ts'
 import { factChanges } from '../../config/production/record-diff.ts'
 import { readAccessFlags } from '../../plan/profiles/remote-flags.ts'
-import { summaryOf } from '../../harness/ensemble/server-figures.ts'
 import type { ClusterReading } from '../../harness/kubernetes/read-cluster.ts'
 import type { PublishedRecommendation } from '../../report/recommend/published/published-result.ts'
 import { restoredRecommendation } from '../../report/recommend/published/restore.ts'
@@ -28,8 +26,6 @@ import { configurationAt } from '../plan/cluster-source.ts'
 import { connectStringOf, isAddress, readProduction } from '../plan/production-source.ts'
 import { readServers, refuseSilence } from '../plan/read-servers.ts'
 
-/** The first snapshots are those of the start, in a cold JVM. */
-const TIMED_SNAPSHOTS_MIN = 4
 const ELECTION_SHARE_MAX = 0.1
 const NO_ANSWER: Omit<RunningServer, 'name'> = {
   conf: new Map(),
@@ -81,7 +77,7 @@ export async function checkAdvice(
   const { sizing } = recommendation
   const production = sizing?.production ?? {}
   const observation = {
-    ...storageOf(answers, reported),
+    ...storageOf(reported),
     facts,
     counts: countsOf(answers),
     isRolledOut: verdict !== 'missing',
@@ -137,14 +133,7 @@ function countsOf(answers: readonly InputAnswer[]): Observation['counts'] {
   return telling.sort((one, other) => one.elections - other.elections)[0] ?? null
 }
 
-function storageOf(
-  answers: readonly InputAnswer[],
-  servers: readonly RunningServer[],
-): Pick<Observation, 'snapshotMs' | 'diskBytes' | 'hasPlainSnapshots'> {
-  const timesMs = answers.flatMap(({ answer }) => {
-    const { count, mean } = summaryOf(answer.counters, 'snapshottime')
-    return mean === null || (count ?? 0) < TIMED_SNAPSHOTS_MIN ? [] : [mean]
-  })
+function storageOf(servers: readonly RunningServer[]): Pick<Observation, 'diskBytes' | 'hasPlainSnapshots'> {
   const sizes = servers
     .map(({ conf }) => {
       const logBytes = conf.get('dataLogDir') === conf.get('dataDir') ? 0 : Number(conf.get('dataLogSize'))
@@ -153,7 +142,6 @@ function storageOf(
     .filter((bytes) => bytes > 0)
   const methods = servers.map((server) => runningValue('snapshot.compression.method', server))
   return {
-    snapshotMs: timesMs.length === 0 ? null : mean(timesMs),
     diskBytes: sizes.length === 0 ? null : Math.max(...sizes),
     hasPlainSnapshots: methods.every((method) => method === null || method === ''),
   }

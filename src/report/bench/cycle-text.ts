@@ -6,13 +6,12 @@ import type { BenchResult } from '../../harness/measure/result/bench-result.ts'
 import { MINUTE_MS } from '../../base/kernel/units.ts'
 import type { SnapshotCycle } from '../../harness/measure/costs/cost-metrics.ts'
 import { hasCostlySnapshots, hasLargeSnapshots, snapshotIntervalMs } from '../../plan/model/planned-cycle.ts'
-import { costsOf, CYCLE_TAIL, hasNoticedSpikes } from '../../harness/measure/result/metric.ts'
+import { costsOf, CYCLE_TAIL, hasNoticedSpikes, isOverstated } from '../../harness/measure/result/metric.ts'
 import { paragraph, type Document } from '../document/document.ts'
 import { leadingPhase } from './latency-table.ts'
 
 /** It stands below the table of latencies. */
 export function cycleParagraph(result: BenchResult): Document {
-  const { plan } = result
   const costs = costsOf(result)
   const { value = null, problem = null } = costs.find(({ metric }) => metric === CYCLE_TAIL) ?? {}
   const cycle = costs.find((cost) => cost.cycle !== undefined)?.cycle
@@ -27,11 +26,11 @@ export function cycleParagraph(result: BenchResult): Document {
       : `The p99 is ${cycle.isEstimate ? 'an estimated ' : ''}${latencyText(value)} over a whole snapshot cycle.`,
     betweenP99Us === null ? '' : `Between snapshots, the p99 is ${latencyText(betweenP99Us)}.`,
     cycleText(cycle),
-    cycle.isEstimate && !hasNoticedSpikes(cycle) ? '' : spikeText(cycle),
-    value === null && cycle.isEstimate
+    isOverstated(cycle) && !hasNoticedSpikes(cycle) ? '' : spikeText(cycle),
+    value === null && cycle.isEstimate && cycle.hasBusyCores !== true
       ? `For the height of a spike and the p99 over whole cycles, add --duration ${Math.ceil((2 * intervalMs) / MINUTE_MS)}m.`
       : '',
-    sharedMachineText(plan, [cycle]),
+    busyCoresText([cycle]),
   ]
   return paragraph(sentences.filter(Boolean).join(' '))
 }
@@ -46,15 +45,14 @@ export function cycleSentence(result: BenchResult): string {
   return value < 2 * (cycle.betweenP99Us ?? Infinity) ? '' : `. Snapshots raise the p99 to ${latencyText(value)}`
 }
 
-/** A forced snapshot can take twice as long as a server's own, and delay requests several times as much. So neither is printed. */
-function cycleText({ intervalMs, snapshotMs, isEstimate }: SnapshotCycle): string {
-  const length = isEstimate ? '' : `, which takes ${durationText(snapshotMs, 2)}`
-  return `Each server writes a snapshot every ${durationText(intervalMs, 2)}${length}.`
+function cycleText(cycle: SnapshotCycle): string {
+  const length = isOverstated(cycle) ? '' : `, which takes ${durationText(cycle.snapshotMs, 2)}`
+  return `Each server writes a snapshot every ${durationText(cycle.intervalMs, 2)}${length}.`
 }
 
-export function spikeText({ spikes, isEstimate }: SnapshotCycle): string {
+export function spikeText({ spikes, ...cycle }: SnapshotCycle): string {
   if (spikes === undefined) return ''
-  const height = isEstimate ? '' : `, and its slowest request takes ${latencyText(spikes.slowestUs)}`
+  const height = isOverstated(cycle) ? '' : `, and its slowest request takes ${latencyText(spikes.slowestUs)}`
   return `Snapshots cause a latency spike every ${durationText(spikes.everyMs, 2)}${height}.`
 }
 
@@ -72,12 +70,10 @@ export function unknownSpikesText(plan: RunPlan): string {
     : ''
 }
 
-/** Empty for servers on their own machines, and for a single one with a free core. */
-export function sharedMachineText({ voters, observers, hosts }: RunPlan, cycles: readonly SnapshotCycle[]): string {
-  if (cycles.some(({ hasBusyCores }) => hasBusyCores === true))
-    return 'The load kept all cores of the test machine busy, so snapshots took longer and delayed requests more than on servers with a free core.'
-  return voters + observers > 1 && hosts === undefined
-    ? "The test servers share their cores and disk, so they suffer more from each other's snapshots than separate machines do."
+/** Empty if each server had a free core. */
+export function busyCoresText(cycles: readonly SnapshotCycle[]): string {
+  return cycles.some(({ hasBusyCores }) => hasBusyCores === true)
+    ? 'This machine has too few free cores to show how much snapshots delay requests. Use --hosts to measure that.'
     : ''
 }
 

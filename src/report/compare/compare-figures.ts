@@ -16,7 +16,7 @@ import {
   rateText,
   TOO_FEW_PAIRS,
 } from '../../base/text/numbers.ts'
-import { metricText, isWithheld, FORCED_TIMES } from '../../harness/measure/result/metric.ts'
+import { metricText, isWithheld, FORCED_TIMES, SPIKE_HEIGHT } from '../../harness/measure/result/metric.ts'
 import type { MetricUnit } from '../../harness/measure/result/bench-result.ts'
 
 /** A reader notices a larger gap between the change and the two medians. */
@@ -220,5 +220,5 @@ export function differenceValue({ value, from }: ArmValue, { unit }: ArmDifferen
 
 /** Both sides have the same error, so their ratio says more than their values. */
 export function isOnlyRelative({ mark, metric }: ComparedFigure): boolean {
-  return isWithheld(mark) || FORCED_TIMES.some((name) => name === metric)
+  return isWithheld(mark) || [SPIKE_HEIGHT, ...FORCED_TIMES].some((name) => name === metric)
 }

@@ -3,15 +3,17 @@ import { median } from 'simple-statistics'
 import { durationText } from '../../base/kernel/duration-text.ts'
 import { insteadOf, latencyText } from '../../base/text/numbers.ts'
 import { hasCostlySnapshots } from '../../plan/model/planned-cycle.ts'
+import { isOverstated } from '../../harness/measure/result/metric.ts'
 import { armName } from '../../tools/compare/arm-name.ts'
 import type { ArmComparison, ComparedFigure, CompareResult } from '../../tools/compare/compare-result.ts'
-import { sharedMachineText } from '../bench/cycle-text.ts'
+import { busyCoresText } from '../bench/cycle-text.ts'
 import { paragraph, type Document } from '../document/document.ts'
 import { HOUR_MS } from '../../base/kernel/units.ts'
 
 /** Empty unless snapshots can raise the latency, and the trials have not measured by how much. */
 export function missedSpikesText({ arms, trials, comparisons }: CompareResult): string {
   const cycles = trials.flatMap(({ cycle }) => cycle ?? [])
+  if (cycles.some(({ hasBusyCores }) => hasBusyCores)) return busyCoresText(cycles)
   const hasTail = comparisons.some(({ figures }) => figures.some((each) => each.metric === 'all.p99' && each.pairs > 0))
   const isMissed =
     cycles.length === 0 ? trials.some(({ snapshots }) => snapshots === 0) : cycles.some(({ isEstimate }) => isEstimate)
@@ -23,21 +25,19 @@ export function missedSpikesText({ arms, trials, comparisons }: CompareResult): 
 
 export function cycleNote(result: CompareResult): Document {
   const { arms, trials } = result
-  const [first] = arms
   const measured = trials.flatMap(({ cycle }) => cycle ?? [])
-  if (first === undefined || measured.length === 0) return paragraph(missedSpikesText(result))
+  if (measured.length === 0) return paragraph(missedSpikesText(result))
   const sides = arms.flatMap(({ label }) => {
     const own = trials.flatMap(({ arm, cycle }) => (arm === label ? (cycle ?? []) : []))
     const timeOf = (field: 'intervalMs' | 'snapshotMs'): string =>
       durationText(median(own.map((cycle) => cycle[field])), 2)
     if (own.length === 0) return []
-    const length = own.some(({ isEstimate }) => isEstimate) ? '' : `, which takes ${timeOf('snapshotMs')}`
+    const length = own.some(isOverstated) ? '' : `, which takes ${timeOf('snapshotMs')}`
     return `With ${armName(arms, label)}, each server writes a snapshot every ${timeOf('intervalMs')}${length}.`
   })
   const missed =
     missedSpikesText(result) || 'The plain latencies cover only a short period, which can miss the snapshots.'
-  const sentences = [...sides, missed, sharedMachineText(first.plan, measured)]
-  return paragraph(sentences.filter((text) => text !== '').join(' '))
+  return paragraph([...sides, missed].join(' '))
 }
 
 /** Without the last full stop. @param figure the spikes per hour */
@@ -49,7 +49,7 @@ export function spikeSentence({ arms, trials }: CompareResult, { arm }: ArmCompa
   const every = `one comes every ${insteadOf(after, before)}`
   if (figure.verdict === 'inconclusive') return `${name} has no clear effect on the latency spikes of snapshots`
   const heights = trials.flatMap((trial) =>
-    trial.arm === arm && trial.block > 0 && trial.cycle?.isEstimate === false
+    trial.arm === arm && trial.block > 0 && trial.cycle !== undefined && !isOverstated(trial.cycle)
       ? (trial.cycle.spikes?.slowestUs ?? [])
       : [],
   )

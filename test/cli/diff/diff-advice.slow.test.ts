@@ -98,12 +98,11 @@ describe('diff with a recommendation', () => {
     promise('wait.hang', 'ms', 9_000),
   ]
 
-  test('judges each prediction at the load of today', async () => {
+  test('judges each prediction at the load of today, except the time of a forced snapshot', async () => {
     expect(await checked({ predictions }, 15, 15, 15)).toMatchObject({
       verdict: 'arrived',
       outcomes: [
         { expected: 230, verdict: 'kept' },
-        { expected: 300, observed: 900, verdict: 'missed' },
         { observed: null, verdict: 'unobserved' },
       ],
     })
@@ -171,7 +170,6 @@ test.each([
   const observation = {
     facts,
     counts: null,
-    snapshotMs: null,
     diskBytes: null,
     hasPlainSnapshots: false,
     isRolledOut: true,

@@ -1,13 +1,17 @@
 /** A tree whose snapshots are large enough to delay requests. */
+import { execFile } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { costsOf } from '../../../src/harness/measure/result/metric.ts'
 import { zktune } from '../../cli/zktune.ts'
 import { written, ZOO_CFG } from '../../files/folder.ts'
 
+const MAIN = fileURLToPath(new URL('../../../zktune.mjs', import.meta.url))
 const LOAD = ['--tree', '20000x1KiB', '--size', '200B', '--rate', '1000', '--warmup', '200ms']
 const TIMEOUT_MS = 120_000
 
@@ -32,6 +36,19 @@ test(
     // A server draws its limit from 500 to 1,000 writes, and half of the requests write.
     expect(cycle?.intervalMs).toBeGreaterThan(1_200)
     expect(cycle?.intervalMs).toBeLessThan(1_800)
+  },
+  TIMEOUT_MS,
+)
+
+test(
+  'servers without a core of their own get no p99 over a cycle, unless it is named',
+  async () => {
+    const words = ['bench', cfg(1_000), ...LOAD, '--verbose']
+    const core = /Cpus_allowed_list:\s+(\d+)/.exec(readFileSync('/proc/self/status', 'utf8'))?.[1] ?? '0'
+    const { stdout } = await promisify(execFile)('taskset', ['--cpu-list', core, process.execPath, MAIN, ...words])
+    const text = stdout.replaceAll(/\s+/g, ' ')
+    expect(text).toMatch(/Each server writes a snapshot every [\d.]+ s\. .*too few free cores/)
+    expect(text).not.toMatch(/over a whole snapshot cycle\.|slowest request|written in/)
   },
   TIMEOUT_MS,
 )

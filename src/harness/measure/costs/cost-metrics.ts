@@ -196,7 +196,7 @@ export interface SnapshotCycle {
   readonly intervalMs: number
   /** The time that one snapshot takes under the load. */
   readonly snapshotMs: number
-  /** Present if the load alone left no core of the test machine free, which makes a snapshot take several times as long. */
+  /** Present if the test machine has no free core for each server. `snapshotMs`, `share` and `slowestUs` can then be several times too high. */
   readonly hasBusyCores?: true
   /** The part of the time in which a server writes a snapshot, from 0 to 1, if no two do so together. */
   readonly share: number
@@ -285,10 +285,18 @@ export function medianCost(all: readonly [CostResult, ...CostResult[]]): CostRes
   return { ...middle, value: median(values), ...(middle.unit === 'ms' && { range }) }
 }
 
+/** Whether the length of a snapshot and the height of its spike can be several times those of plain servers. */
+export function isOverstated({
+  isEstimate,
+  hasBusyCores,
+}: Pick<SnapshotCycle, 'isEstimate' | 'hasBusyCores'>): boolean {
+  return isEstimate || hasBusyCores === true
+}
+
 /** Whether the slowest request of a spike stands out from the tail between snapshots. */
-export function hasNoticedSpikes({ spikes, betweenP99Us, isEstimate }: SnapshotCycle): boolean {
-  const { factor, addedUs, forcedFactor } = THRESHOLDS.spike
-  const usualUs = betweenP99Us ?? 0
-  const leastUs = (spikes?.slowestUs ?? 0) / (isEstimate ? forcedFactor : 1)
+export function hasNoticedSpikes(cycle: SnapshotCycle): boolean {
+  const { factor, addedUs, overstatedFactor } = THRESHOLDS.spike
+  const usualUs = cycle.betweenP99Us ?? 0
+  const leastUs = (cycle.spikes?.slowestUs ?? 0) / (isOverstated(cycle) ? overstatedFactor : 1)
   return leastUs >= Math.max(factor * usualUs, usualUs + addedUs)
 }

@@ -21,7 +21,7 @@ const BYTES_MAX = 256 * 2 ** 20
 const STEPS_MAX = 15
 const WATCH_MS = 100
 /** A snapshot that has not grown for so long is complete. */
-const WRITTEN_MS = 5_000
+const WRITTEN_MS = 2_000
 const EPOCH_SHIFT = 32n
 
 /** Runs the workload at full speed for a moment. @returns null when nothing succeeded, or the leader changed */
@@ -64,11 +64,15 @@ export async function transactionsSince(control: ServerControl, server: number):
 /** The transactions after the newest snapshot of an Apache server, whose name has its zxid. Null if it is unknown or still being written. */
 export async function transactionsToReplay(control: ServerControl, server: number): Promise<number | null> {
   const [newest] = (await control.footprint(server)).snapshots
-  const first = newest && newest.ageMs >= WRITTEN_MS ? parseZxid(`0x${newest.name.split('.')[1]}`) : null
+  const first = newest && !isBeingWritten(newest) ? parseZxid(`0x${newest.name.split('.')[1]}`) : null
   const last = await zxidOf(control, server)
   if (first === null || last === null) return null
   const epochStart = (last >> EPOCH_SHIFT) << EPOCH_SHIFT
   return Number(last - (first > epochStart ? first : epochStart))
+}
+
+export function isBeingWritten(snapshot?: { readonly ageMs: number }): boolean {
+  return snapshot !== undefined && snapshot.ageMs < WRITTEN_MS
 }
 
 async function zxidOf(control: ServerControl, server: number): Promise<bigint | null> {

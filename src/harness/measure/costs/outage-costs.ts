@@ -1,4 +1,5 @@
 /** The costs that are measured by stopping servers: restarts, then a hang of the leader, then its crash. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { durationText } from '../../../base/kernel/duration-text.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
 import type { Ensemble } from '../../ensemble/ensemble.ts'
@@ -10,7 +11,7 @@ import { clientCosts } from './client-costs.ts'
 import { clientMix, longestTimeoutMs } from './client-mix.ts'
 import { clientCostsOf, faultCostsOf, measuredCost, medianCost, missingCost } from './cost-metrics.ts'
 import type { CostName, CostResult, LeaderFault } from './cost-metrics.ts'
-import type { LogGrowth } from './log-growth.ts'
+import { isBeingWritten, type LogGrowth } from './log-growth.ts'
 import { dependsOnLog, outageRepeats } from './planned-costs.ts'
 import { writeProductionLog } from './production-log.ts'
 import { measureRestarts, returnPatienceMs } from './restart-costs.ts'
@@ -30,6 +31,7 @@ interface OutageOptions {
 
 /** A full log file is about twice as long as the current one. */
 const EARLIER_LOG_FACTOR = 2
+const POLL_MS = 200
 
 /** Its fields keep the results so far when the measurement is interrupted. */
 export class OutageCosts {
@@ -99,7 +101,10 @@ export class OutageCosts {
     if (control === null || transactionBytes <= 0 || !names.some((name) => dependsOnLog(name, plan))) return
     onPhase('writing a log of average length')
     this.#hasWholeLog = await writeProductionLog(this.#ensemble, { plan, control, server, transactionBytes, signal })
-    await settledServers(this.#ensemble, signal)
+    const { leader, followers } = await settledServers(this.#ensemble, signal)
+    // A snapshot that these writes have begun would take the cores of a restart.
+    for (const id of [leader, ...followers])
+      while (!signal.aborted && isBeingWritten((await control.footprint(id)).snapshots[0])) await sleep(POLL_MS)
   }
 
   /**

@@ -7,6 +7,7 @@ import type { Ensemble, ServerControl } from '../../ensemble/ensemble.ts'
 import type { RecordedPhase } from '../../load/generator-message.ts'
 import { machineMs, machineOffsetMs } from '../../load/machine-clock.ts'
 import { CoreUse } from '../machine/core-search.ts'
+import { thisMachine } from '../machine/machine-check.ts'
 import type { GeneratorPool, OpenPoolLoad } from '../generators/generator-pool.ts'
 import { PhaseFigures } from '../result/phase-figures.ts'
 import { countedPauses } from '../run/gc-pauses.ts'
@@ -80,10 +81,16 @@ export function cycleEffortOf(names: readonly CostName[], effort: CostEffort): C
   return named.some((name) => names.includes(name)) ? 'whole' : effort
 }
 
+/** Each server and the load generator need a core. The cores of this machine say nothing about servers elsewhere. */
+function lacksCores({ hosts, voters, observers }: RunPlan, usedShare = 0): boolean {
+  return hosts === undefined && (thisMachine().cores <= voters + observers || usedShare >= BUSY_CORES_SHARE)
+}
+
 /** About how long `measureCycle` takes. */
 export function cycleMeasurementMs(plan: RunPlan, effort: CycleEffort): number {
   const intervalMs = plannedIntervalMs(plan) ?? Infinity
-  const method = cycleMethod(plan, intervalMs, Number.isFinite(intervalMs) ? effort : 'trial')
+  const isBrief = !Number.isFinite(intervalMs) || (effort === 'run' && lacksCores(plan))
+  const method = cycleMethod(plan, intervalMs, isBrief ? 'trial' : effort)
   if ('loadMs' in method) return BETWEEN_MS + method.loadMs
   return BETWEEN_MS + method.snapshots * (LEAD_MS + expectedSnapshotMs(plan) + 2 * TAIL_MS + method.gapMs)
 }
@@ -111,14 +118,13 @@ export async function measureCycle(run: CycleRun): Promise<readonly CostResult[]
   const countTransactions = await transactionsSince(control, leader)
   const cores = new CoreUse()
   await recording.load(BETWEEN_MS)
-  // The cores of this machine say nothing about servers elsewhere.
-  recording.hasBusyCores = plan.hosts === undefined && cores.read() >= BUSY_CORES_SHARE
+  recording.hasBusyCores = lacksCores(plan, cores.read())
   const transactions = await countTransactions()
   if (transactions === null) return missing('the ensemble did not keep its leader')
   if (transactions === 0) return missing('the load has no writes, so the servers write no snapshot')
   const perSecond = (load.ratePerSecond * transactions) / Math.max(1, PhaseFigures.operationsIn(recording.phases))
   const intervalMs = snapshotIntervalMs(plan, perSecond)
-  const method = cycleMethod(plan, intervalMs, run.effort)
+  const method = cycleMethod(plan, intervalMs, run.effort === 'run' && recording.hasBusyCores ? 'trial' : run.effort)
   if ('loadMs' in method) await recording.load(method.loadMs)
   else {
     const servers = [leader, ...followers]
@@ -200,19 +206,17 @@ class CycleRecording {
         ? missingCost(name, 'the load had too few requests')
         : { ...measuredCost(name, value, this.#run.load.ratePerSecond), cycle }
     const recorded = latencyWhere(this.phases, () => true)
-    const unmeasured = (name: CostName): CostResult =>
-      missingCost(name, `it needs two whole cycles, which take ${durationText(2 * intervalMs, 2)}`)
-    const percentiles = REPORTED.map((percentile) => {
-      const name = `cycle.${percentile}` as const
-      if (isEstimate) return unmeasured(name)
-      if (percentile === 'p50' && hasBusyCores)
-        return missingCost(name, 'the load kept all cores of the test machine busy')
-      return costOf(name, recorded.percentileUs(PERCENTILES[percentile].perMille))
-    })
+    const latencyOf = (name: CostName, valueUs: number | null): CostResult => {
+      if (hasBusyCores && (this.#run.effort !== 'whole' || name === 'cycle.p50'))
+        return missingCost(name, 'the test machine has too few free cores')
+      return isEstimate
+        ? missingCost(name, `it needs two whole cycles, which take ${durationText(2 * intervalMs, 2)}`)
+        : costOf(name, valueUs)
+    }
     return [
-      ...percentiles,
+      ...REPORTED.map((each) => latencyOf(`cycle.${each}`, recorded.percentileUs(PERCENTILES[each].perMille))),
       costOf(SPIKE_RATE, spikes ? HOUR_MS / spikes.everyMs : null),
-      isEstimate ? unmeasured(SPIKE_HEIGHT) : costOf(SPIKE_HEIGHT, spikes?.slowestUs ?? null),
+      latencyOf(SPIKE_HEIGHT, spikes?.slowestUs ?? null),
     ]
   }
 

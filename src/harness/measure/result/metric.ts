@@ -33,7 +33,9 @@ export {
   CYCLE_TAIL,
   FORCED_TIMES,
   hasNoticedSpikes,
+  isOverstated,
   measuredCost,
+  SPIKE_HEIGHT,
   SPIKE_RATE,
 } from '../costs/cost-metrics.ts'
 export type { CostName, CostResult, Metric, MetricUnit }

@@ -27,7 +27,7 @@ import { writesRetiredLine } from '../../../tools/recommend/facts/retired-lines.
 import { sizeValue } from '../../../advice/judgement/sizes/size-text.ts'
 import type { Sizing } from '../../../advice/judgement/sizes/sizing.ts'
 import { copyCaveat, copyLine } from '../../bench/copy-text.ts'
-import { emptyEnsembleText, sharedMachineText, unknownSpikesText } from '../../bench/cycle-text.ts'
+import { busyCoresText, emptyEnsembleText, unknownSpikesText } from '../../bench/cycle-text.ts'
 import { paragraph, warnings, type Document } from '../../document/document.ts'
 import { capitalised } from '../../document/text.ts'
 import type { RecommendedDeployment } from '../files/recommended-deployment.ts'
@@ -236,10 +236,10 @@ function restartWaitText({ today }: MeasuredRecommendation): string {
     : `With today's files, clients of the leader waited up to ${durationText(waitMs, 2)} while a follower restarted.`
 }
 
-function machineCaveat({ today, plan }: MeasuredRecommendation): string {
+function machineCaveat({ today }: MeasuredRecommendation): string {
   if (today !== undefined && isOverloaded(today))
     return 'The test servers cannot keep up with your load, so their latencies and waits are not those of your servers. Use a faster machine, or several with --hosts.'
-  return today?.cycle?.cycle === undefined ? '' : sharedMachineText(plan, [today.cycle.cycle])
+  return today?.cycle?.cycle === undefined ? '' : busyCoresText([today.cycle.cycle])
 }
 
 function shortRunCaveat({ isShortRun, plan, race }: MeasuredRecommendation): string {

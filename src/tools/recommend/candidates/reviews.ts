@@ -10,7 +10,7 @@ import { cpuLimitText } from '../../../plan/steps/cpu-limit.ts'
 import { VOLUME_KEY } from '../../../advice/sizing/provision.ts'
 import { snapCountFor } from '../../../advice/sizing/snap-count.ts'
 import { ASSUMED_TIMEOUT_MS } from '../../../harness/measure/costs/client-mix.ts'
-import { hasNoticedSpikes, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
+import { hasNoticedSpikes, isOverstated, type CostResult } from '../../../harness/measure/costs/cost-metrics.ts'
 import { otherProgramsText } from '../../../harness/measure/machine/machine-finding.ts'
 import { SLOWEST_IN_SPIKE, SPIKES } from '../trials/tests.ts'
 import { isWorthwhile } from '../trials/worth.ts'
@@ -154,9 +154,10 @@ export function reviewZgc({ java, measuresCycle, hasRate, cycle, production }: E
       dismissal:
         'A short trial has too few collections to judge a collector. Add --average-writes or --from to test it at your load.',
     }
-  if (cycle?.cycle?.isEstimate === true)
+  if (cycle?.cycle !== undefined && isOverstated(cycle.cycle))
     return {
-      dismissal: `A collector needs whole snapshot cycles, which take ${durationText(2 * cycle.cycle.intervalMs, 2)} for each trial. Test it with zktune compare and --metric spike.height.`,
+      dismissal:
+        'A collector needs whole snapshot cycles, and a free core for each server. Test it with zktune compare and --metric spike.height.',
     }
   const dismissal = pauseMs === 0 && cycle !== undefined ? whyPausesAreSmall(cycle) : null
   if (dismissal !== null) return { dismissal }

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { BenchResult } from '../../../../src/harness/measure/result/bench-result.ts'
-import { COSTS } from '../../../../src/harness/measure/costs/cost-metrics.ts'
+import { COSTS, FORCED_TIMES } from '../../../../src/harness/measure/costs/cost-metrics.ts'
 import { benchOnHosts, expectNothingLeft } from '../../../integration/harness/hosts/bench-on-hosts.ts'
 import { TestNetwork } from '../../../integration/harness/hosts/test-network.ts'
 import { has } from '../../../support/machine.ts'
@@ -19,8 +19,8 @@ test.runIf(has('iproute2', 'network namespaces')).each(['builtin', 'apache'])(
     const run = benchOnHosts(network, 'load1', [config, '--engine', engine, ...LOAD, '--costs'])
     expect([await run.ended, run.stderr]).toEqual([0, expect.any(String)])
     const costs = (JSON.parse(run.stdout) as BenchResult).boots[0]?.costs ?? []
-    expect(costs).toHaveLength(COSTS.length)
-    const expected = costs.filter(({ metric }) => !metric.startsWith('cycle.'))
+    expect(costs).toHaveLength(COSTS.length - FORCED_TIMES.length)
+    const expected = costs.filter(({ metric }) => !metric.startsWith('cycle.') && metric !== 'spike.height')
     expect(expected.filter(({ value, unit }) => value === null || (value === 0 && unit !== 'percent'))).toEqual([])
     expect(costs.find(({ metric }) => metric === 'restart.withData')).toHaveProperty('log')
     await expectNothingLeft(network)

@@ -5,6 +5,7 @@ import { factsFrom, stated, type Facts } from '../../../../config/production/pro
 import type { FactChange } from '../../../../config/production/record-diff.ts'
 import { diskDemand, liveHeapPerServer, transactionBytesIn, treeIn } from '../../../../advice/sizing/demand.ts'
 import type { Provision } from '../../../../advice/sizing/provision.ts'
+import { FORCED_TIMES } from '../../../../harness/measure/result/metric.ts'
 import { isInServer } from '../../trials/metric-effect.ts'
 import { isUnclearLatency, type Prediction } from './prediction.ts'
 import { snapshotBytesOf } from '../../../../advice/sizing/snapshot-model.ts'
@@ -38,8 +39,6 @@ export interface Observation {
   readonly facts: Facts
   /** The counts of one server since its start. An election hides the time that they cover, but not their ratio. */
   readonly counts: { readonly snapshots: number; readonly transactions: number } | null
-  /** The mean since the start. */
-  readonly snapshotMs: number | null
   /** The files of the fullest server. */
   readonly diskBytes: number | null
   /** All servers report that they do not compress snapshots. */
@@ -61,9 +60,7 @@ interface Observable {
   readonly demand: (facts: Facts, promises: Promises) => number
 }
 
-const TOLERANCE = { size: 0.2, time: 0.3 }
-/** A shorter difference of two times is noise. */
-const TOLERANCE_MS = 50
+const TOLERANCE = 0.2
 /** A server draws each distance between two snapshots at random, and the count is a whole number. */
 const SNAPSHOTS_MIN = 8
 
@@ -75,7 +72,6 @@ const OBSERVABLES = new Map<string, Observable>(
         (provision && liveHeapPerServer(factsFrom({ ...facts, liveHeapBytes: undefined }), provision)) ?? NaN,
     },
     'snapshot.size': { observe: ({ facts }) => facts.snapshotBytes?.value ?? 'data-folder', demand: treeBytes },
-    'snapshot.duration': { observe: ({ snapshotMs }) => snapshotMs ?? 'snapshots', demand: treeBytes },
     'snapshot.perDay': { observe: (observation) => snapshotsPerDay(observation) ?? 'snapshots', demand: meanWrites },
     'disk.writtenPerDay': {
       observe: writtenPerDay,
@@ -93,8 +89,10 @@ const OBSERVABLES = new Map<string, Observable>(
 
 export function outcomesOf(promises: Promises, observation: Observation): readonly Outcome[] {
   // A figure of the built-in engine is no promise for Apache, and a latency of test servers is none for production.
+  const isOfTestServers = (metric: string): boolean =>
+    isInServer(metric) || FORCED_TIMES.some((name) => name === metric)
   const predictions = promises.predictions.filter(
-    (each) => each.isOfBuiltin !== true && !isUnclearLatency(each) && !isInServer(each.metric),
+    (each) => each.isOfBuiltin !== true && !isUnclearLatency(each) && !isOfTestServers(each.metric),
   )
   return predictions.map((prediction): Outcome => {
     const { metric, promised, unit } = prediction
@@ -108,13 +106,12 @@ export function outcomesOf(promises: Promises, observation: Observation): readon
     if (!observation.isRolledOut) return open('rollout')
     if (expected === null) return open('load')
     if (metric === 'disk.space') return open('peak')
-    const tolerance = unit === 'ms' ? Math.max(TOLERANCE_MS, TOLERANCE.time * expected) : TOLERANCE.size * expected
     const side = observed < expected ? 'better' : 'missed'
     return {
       ...prediction,
       expected,
       observed,
-      verdict: Math.abs(observed - expected) <= tolerance ? 'kept' : side,
+      verdict: Math.abs(observed - expected) <= TOLERANCE * expected ? 'kept' : side,
       lacks: null,
     }
   })
