@@ -46,11 +46,13 @@ describe.each([null, ...RELEASES.filter((version) => /^3\.[89]\./.test(version))
 )
 
 test.each([
-  ['five voters', FIVE],
-  ['an observer', WITH_OBSERVER],
-])('with %s, a limit on log files loses writes, and the same steps lose none with the cure', async (_, zooCfg) => {
+  ['five voters', FIVE, ['lost-writes']],
+  // An observer that gets the log with the gap can also end by itself.
+  ['an observer', WITH_OBSERVER, ['lost-writes', 'breakdown']],
+])('with %s, a limit on log files does harm, and the same steps do none with the cure', async (_, zooCfg, kinds) => {
   const { finding } = (await randomFaults(zooCfg + FILE_LIMIT, RELEASE_3_9)).search
-  expect(finding?.kind).toBe('lost-writes')
+  expect(kinds).toContain(finding?.kind)
+  expect(finding?.isRepeated).toBe(true)
   const cured = await randomFaults(zooCfg + FILE_LIMIT + NO_LOG_SYNC, RELEASE_3_9, { fault: finding?.fault })
   expect(cured.verdict).toBe('held')
 })

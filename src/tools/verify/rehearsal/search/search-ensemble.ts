@@ -69,8 +69,6 @@ export class SearchEnsemble implements AsyncDisposable {
     return ensemble
   }
 
-  /** The addresses of all servers, also of those that are away. */
-
   /** Only running servers have one. */
   get addresses(): readonly ServerAddress[] {
     return this.servers.ids.map((id) => ({ id, host: LOOPBACK, clientPort: this.servers.serverOf(id).clientPort }))
