@@ -21,7 +21,7 @@ const SIZING = fields({ production: fields({}), changes: CHANGES, recommended: f
 /** The results of all releases fit this shape. */
 const ADVICE = allOf(
   fields({ differences: CHANGES, predictions: optional(listOf(PREDICTION)), quick: optional(SIZING) }),
-  anyOf(SIZING, fields({ connect: TEXT }), fields({ start: fields({}), recommended: fields({}) })),
+  anyOf(SIZING, fields({ connect: TEXT }), fields({ start: fields({}), verdict: fields({}) })),
 )
 const OWN_FLAGS = /^(?:from|tls.*|adminPort|exitCode|json|plain|quiet|format|verbose)$/
 

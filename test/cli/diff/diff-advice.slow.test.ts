@@ -5,9 +5,11 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { arrivalOf } from '../../../src/advice/explain/arrival.ts'
 import { stated, type Facts } from '../../../src/config/production/production.ts'
+import { publishedRecommendation } from '../../../src/report/recommend/published/publish.ts'
 import { outcomesOf, type AdviceCheck } from '../../../src/tools/recommend/decision/outlook/outcome.ts'
 import type { Prediction } from '../../../src/tools/recommend/decision/outlook/prediction.ts'
 import { folderWith } from '../../tools/doctor/diagnosis-of.ts'
+import { APACHE, NO_WORKERS, raced } from '../../tools/recommend/race/raced.ts'
 import { zktuneInFull as zktune } from '../zktune.ts'
 
 const MEMBERS = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888:participant`)
@@ -111,6 +113,14 @@ describe('diff with a recommendation', () => {
   test('judges no prediction while a server has the old value', async () => {
     const { verdict, settings, outcomes } = await checked({ predictions }, 15, 15, 10)
     expect([verdict, settings[0]?.verdict, outcomes[0]?.verdict]).toEqual(['missing', 'partly', 'open'])
+  })
+
+  test('reads a recommendation with trials', async () => {
+    const { recommendation } = await raced([], { effects: { [NO_WORKERS]: [2] } }, APACHE)
+    const folder = folderWith({ 'result.json': JSON.stringify(publishedRecommendation(recommendation)) })
+    const { code, stdout, stderr } = await zktune('diff', folder, ...(await servers(15, 15, 15)))
+    expect(code, stderr).toBe(0)
+    expect(stdout).toMatch(/^throughput +[\d,]+ ops\/s/m)
   })
 
   test('does not take one server for the ensemble', async () => {
