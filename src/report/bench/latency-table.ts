@@ -88,10 +88,10 @@ export function latencyRows(result: BenchResult): readonly LatencyRow[] {
 export function latencyTable(result: BenchResult): Document {
   const { name = '', latencyMarks: marks } = leadingPhase(result) ?? {}
   const load = loadOf(name, result)
-  if (marks?.p50 === 'cpu-limit') return paragraph(`No latency ${load}: ${AT_CPU_LIMIT}.`)
+  if (marks?.p50 === 'cpu-limit') return paragraph(`Latency unknown ${load}: ${AT_CPU_LIMIT}.`)
   if (isWithheld(marks?.p50))
     return paragraph(
-      `No latency ${load}: requests waited for the cores of this machine. Use a lower --rate, or --hosts.`,
+      `Latency unknown ${load}: requests waited for the cores of this machine. Use a lower --rate, or --hosts.`,
     )
   const missing = isWithheld(marks?.p99) ? 'left out*' : 'needs a longer run'
   const cell = (latency: ShownLatency | null): string =>

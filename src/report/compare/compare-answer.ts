@@ -215,6 +215,7 @@ function speedSentence(
 }
 
 function reachedText(figure: ComparedFigure): string {
+  if (isOnlyRelative(figure)) return `changed the ${metricWords(figure.metric)} by ${changeText(figure.ratio ?? 1)}`
   return `${figure.metric === 'all.opsPerSecond' ? 'reached' : `had a ${metricWords(figure.metric)} of`} ${bothOf(figure)}`
 }
 

@@ -50,7 +50,9 @@ describe('zktune bench', () => {
     expect(await run.ended).toBe(0)
     expect(run.stdout).toMatch(/^small-cluster handles [^]*\nsmall-cluster: 3 servers /)
     // On a busy machine, the screen says why it has no latency.
-    expect(run.stdout).toMatch(/\n\n(at [\d,]+ ops\/s.* p50 .*\n.*\nread .*\nwrite |No latency at [\d,]+ ops\/s: )/)
+    expect(run.stdout).toMatch(
+      /\n\n(at [\d,]+ ops\/s.* p50 .*\n.*\nread .*\nwrite |Latency unknown at [\d,]+ ops\/s: )/,
+    )
     expect(run.stdout).toMatch(/\nNext: zktune bench .*\n$/)
     expect(run.stdout.split('\n').length).toBeLessThanOrEqual(25)
     expect(run.stderr.split('\n')).toEqual(

@@ -46,7 +46,7 @@ export const CONNECTION_RULES: readonly Rule[] = LIMITS.map(({ key, signals, sco
       `Count the connections of each address with ${CONS}, twice. If one count only grows, fix that application: it would fill any limit.`,
       {
         isOnlyClosed: `Raise ${key} only if a steady count is at that limit.`,
-        wanted: `Otherwise set {${key}=wanted} on every server.`,
+        wanted: `Otherwise set {${key}=wanted} on every server. A leak then uses more memory and open files.`,
         else: `Otherwise raise ${key} on every server.`,
       },
     ],

@@ -146,8 +146,8 @@ export const SIZE_RULES: readonly Rule[] = [
     cause:
       'The limit applies to a whole request: a value, a multi, or all watches that a client sets again after a reconnect.',
     fix: [
-      'If you can, make the application write less in one request: split a multi, or shrink the value. If the error follows each reconnect, set fewer watches in one session, or upgrade the client library: the Java client splits them from 3.4.7. Large writes delay all other clients.',
-      'Otherwise start every server with {-Djute.maxbuffer=wanted}, and after them every Java client.',
+      'If you can, make the application write less in one request: split a multi, or shrink the value. If the error follows each reconnect, set fewer watches in one session, or upgrade the client library: the Java client splits them from 3.4.7.',
+      'Otherwise start every server with {-Djute.maxbuffer=wanted}, and after them every Java client. Large writes delay all other clients.',
     ],
   }),
   rule({
