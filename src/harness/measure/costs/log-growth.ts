@@ -61,7 +61,7 @@ export async function transactionsSince(control: ServerControl, server: number):
   }
 }
 
-/** The transactions after the newest snapshot of an Apache server, whose name has its zxid. Null if it is unknown or still being written. */
+/** Counts from the zxid in the file name of the newest Apache snapshot. @returns null without a zxid, or while that file still grows */
 export async function transactionsToReplay(control: ServerControl, server: number): Promise<number | null> {
   const [newest] = (await control.footprint(server)).snapshots
   const first = newest && !isBeingWritten(newest) ? parseZxid(`0x${newest.name.split('.')[1]}`) : null
