@@ -12,7 +12,7 @@ import {
   type MeasuredDesign,
   type PlannedDesign,
 } from './design.ts'
-import { alternativeMs, FELL_BEHIND, pairedDesigns, type DesignContext, type PairedDesigns } from './paired-designs.ts'
+import { alternativeMs, pairedDesigns, type DesignContext, type PairedDesigns } from './paired-designs.ts'
 
 interface DesignConditions {
   /** The decided changes of the starting settings. */
@@ -76,7 +76,7 @@ export async function measureDesigns(
       )
     let pairs = await measureAt(ratePerSecond ?? (hasPeak ? null : LIGHT_RATE))
     // More servers on the same cores can miss a rate that the recommended ones reach.
-    if (pairs.ratePerSecond !== null && pairs.designs.some(({ problem }) => problem === FELL_BEHIND))
+    if (pairs.ratePerSecond !== null && pairs.hasFallenBehind)
       pairs = await measureAt(Math.ceil(LOWER_SHARE * pairs.ratePerSecond))
     measured.set(design, pairs)
     ratePerSecond = pairs.ratePerSecond ?? ratePerSecond

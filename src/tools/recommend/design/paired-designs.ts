@@ -72,6 +72,8 @@ export interface PairedDesigns {
   /** The CPU time of the last side's commit thread for each request; null: unknown. */
   readonly commitUs: number | null
   readonly pairs: number
+  /** A side missed the rate in most of its trials. */
+  readonly hasFallenBehind: boolean
 }
 
 /** Sides warm up at the same time, and one loads the cores while the other compiles. */
@@ -84,8 +86,6 @@ const ALTERNATIVES = {
   atRate: { warmupShare: 0.35, pairMs: 4_500 },
   withPeak: { warmupShare: WARMUP_SHARE, pairMs: 6_500 },
 }
-
-export const FELL_BEHIND = 'its servers fell behind the rate'
 
 const SHOWN_METRICS = [
   CAPACITY,
@@ -145,6 +145,7 @@ export async function pairedDesigns(request: PairRequest, context: DesignContext
     ratePerSecond: result?.design.ratePerSecond ?? null,
     commitUs: commitTimes.length === 0 ? null : median(commitTimes),
     pairs: last.length,
+    hasFallenBehind: arms.some(({ label }) => isBehind(trialsOf(label))),
   }
   if (result !== null && paired.designs.every(({ problem }) => problem === null)) {
     const named = sides.map(({ name }, index) => ({ name, figures: paired.designs[index]?.figures ?? {} }))
@@ -224,8 +225,11 @@ function problemIn(trials: readonly TrialRecord[]): string | null {
   const failed = trials.find(({ kind }) => kind === 'failed')
   if (failed !== undefined) return failed.what?.split('\n')[0] ?? 'its trial failed'
   if (trials.some(({ errors }) => errors !== undefined)) return 'requests failed'
-  const behind = trials.filter(({ missedRate }) => missedRate !== undefined)
-  return 2 * behind.length > trials.length ? FELL_BEHIND : null
+  return isBehind(trials) ? 'its servers fell behind the rate' : null
+}
+
+function isBehind(trials: readonly TrialRecord[]): boolean {
+  return 2 * trials.filter(({ missedRate }) => missedRate !== undefined).length > trials.length
 }
 
 /** About how long so many pairs take, if both sides must warm up. */
