@@ -34,7 +34,7 @@ export const REQUESTS_SETTINGS = knobRecords('storage', [
     directions: { higher: 'writes wait longer, to share an fsync', lower: 'writes wait less, and need more fsyncs' },
     rollout: rolling,
     warmJvm: inStaticField('ZooKeeperServer/flushDelay', wholeFrom(0)),
-    onApache: differs('a delay can raise the throughput'),
+    onApache: differs('a delay can cost less throughput than on the built-in engine'),
     search: {
       position: 10,
       tier: 'usual',
@@ -63,7 +63,7 @@ export const REQUESTS_SETTINGS = knobRecords('storage', [
     directions: { higher: 'a delayed fsync waits longer for the next write', lower: 'a delayed fsync starts sooner' },
     rollout: rolling,
     warmJvm: inStaticField('ZooKeeperServer/maxWriteQueuePollTime', wholeFrom(0)),
-    onApache: differs('a delay can raise the throughput'),
+    onApache: differs('a delay can cost less throughput than on the built-in engine'),
     search: {
       position: 20,
       tier: 'usual',
