@@ -20,7 +20,8 @@ import { fullLoadThroughput, throughputClaim } from '../src/harness/measure/cali
 import { openRequestsOf } from '../src/plan/workload/full-load.ts'
 import type { CompareResult } from '../src/tools/compare/compare-result.ts'
 import { JOURNAL_FILE } from '../src/tools/recommend/trials/journal.ts'
-import { recordsIn, valuesOf } from '../src/tools/recommend/trials/trial-log.ts'
+import { trialsIn } from '../src/tools/recommend/trials/saved-rounds.ts'
+import { valuesOf } from '../src/tools/recommend/trials/logged-trial.ts'
 import { benchRun, MAIN } from './bench-run.ts'
 import { ENGINES, type Engine } from './engines.ts'
 import { buildLean, runLean } from './lean-generator/lean.ts'
@@ -129,7 +130,7 @@ async function byRecommend(file: string, engine: Engine): Promise<Measured> {
   try {
     while (search.exitCode === null) {
       await sleep(500)
-      const trials = recordsIn(linesOf(join(output, JOURNAL_FILE)))
+      const trials = trialsIn(linesOf(join(output, JOURNAL_FILE)))
       const [opsPerSecond] = valuesOf(trials, 'all.opsPerSecond')
       const outcome = trials[0]?.outcome
       if (opsPerSecond !== undefined && outcome?.kind === 'measured')

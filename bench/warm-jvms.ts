@@ -14,7 +14,7 @@ import { median } from 'simple-statistics'
 import { changeRange, changeText, seconds } from '../src/base/text/numbers.ts'
 import type { CompareResult } from '../src/tools/compare/compare-result.ts'
 import { JOURNAL_FILE } from '../src/tools/recommend/trials/journal.ts'
-import { readRecord } from '../src/tools/recommend/trials/trial-log.ts'
+import { trialsIn } from '../src/tools/recommend/trials/saved-rounds.ts'
 import { temporaryFolder } from '../test/support/temporary-folder.ts'
 
 const MAIN = fileURLToPath(new URL('../zktune.mjs', import.meta.url))
@@ -55,7 +55,7 @@ function countTrials(): void {
     'inherit',
   )
   const lines = readFileSync(join(output, JOURNAL_FILE), 'utf8').trim().split('\n')
-  const trials = lines.flatMap((line) => readRecord(JSON.parse(line)) ?? [])
+  const trials = trialsIn(lines.map((line): unknown => JSON.parse(line)))
   const whole = trials.filter(({ fraction, outcome }) => fraction === 1 && outcome.kind === 'measured')
   console.log(
     `${whole.length} complete trials (target: ${TRIALS_TARGET}) and ${trials.length - whole.length} others ` +

@@ -86,8 +86,6 @@ async function tunedOn(surface: Surface, seed: number, prng: Prng): Promise<Tune
   const space = new ConfigurationSpace({ dimensions, choices: [], pinned: [], left: [] })
   const noise = prng.fork('noise')
   const log = new TrialLog({
-    known: [],
-    keep: () => undefined,
     run: ({ configuration, fraction }) => {
       const point = space.pointOf(configuration)
       const metrics = { 'all.opsPerSecond': Math.exp(measured(surface, point, fraction, noise) - lossAt(point)) }

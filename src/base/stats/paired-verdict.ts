@@ -35,7 +35,7 @@ export interface RecordedNoise {
 }
 
 /** The probability of a wrong verdict at the last look, and the part of it that the throughputs get. */
-interface ErrorBudget {
+export interface ErrorBudget {
   readonly alpha: number
   readonly throughputShare: number
 }

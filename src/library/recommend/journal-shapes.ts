@@ -62,7 +62,13 @@ const TRIAL = fields({
   }),
 })
 
-/** A result has the published form of its candidate, and a journal has the record itself. */
+const CHANGE = allOf(
+  publishedShape('Figure'),
+  fields({ before: NUMBER, after: NUMBER, ratio: NUMBER, low: NUMBER, high: NUMBER }),
+  fields({ pairs: wholeFrom(0), verdict: publishedShape('PairedVerdict') }),
+)
+
+/** A result has the published form of its candidate and its effects, and a journal has the record itself. */
 const ADVICE_ROW = fields({
   candidate: fields({
     name: TEXT,
@@ -75,7 +81,7 @@ const ADVICE_ROW = fields({
     costTests: listOf(TEXT),
   }),
   outcome: TEXT,
-  effects: listOf(publishedShape('FigureEffect')),
+  effects: listOf(CHANGE),
   costs: listOf(publishedShape('RowCost')),
   pairs: listOf(publishedShape('RacePair')),
   base: listOf(TEXT),
@@ -89,6 +95,8 @@ const VALUES: Readonly<Record<string, Shape>> = {
     level: orNull(fields({ inFlight: wholeFrom(1), generators: wholeFrom(1), end: TEXT })),
     tookMs: TIME_MS,
   }),
+  round: listOf(TRIAL),
+  spare: listOf(TRIAL),
   time: TIME_MS,
   target: publishedShape('TargetPrice'),
   choices: listOf(publishedShape('PricedChoice')),
@@ -109,8 +117,6 @@ const MEASUREMENT = allOf(
 )
 
 const LATER_ENTRY = variants('kind', {
-  trial: TRIAL,
-  'spare-trial': TRIAL,
   'earlier-trial': TRIAL,
   'earlier-entry': fields({}),
   measurement: MEASUREMENT,

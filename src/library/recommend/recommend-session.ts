@@ -5,7 +5,7 @@ import type { RecommendTask } from '../../tools/recommend/run/recommend-task.ts'
 import type { RecommendFlags } from '../call/options.ts'
 
 /** Raise it when a search asks for other trials than before, or runs them differently. `upgrade-journal` then sets the saved ones aside. */
-export const JOURNAL_VERSION = 16
+export const JOURNAL_VERSION = 17
 
 /** The first record of the journal: everything that is needed to resume the search. */
 export interface Session {

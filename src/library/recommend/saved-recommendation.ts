@@ -17,7 +17,8 @@ import { restoredRecommendation } from '../../report/recommend/published/restore
 import { savedRecommendationDocument } from '../../report/recommend/recommendation-document.ts'
 import { PAGE_FILE, REPORT_FILE, RESULT_FILE } from '../../report/recommend/recommendation-files.ts'
 import { JOURNAL_FILE } from '../../tools/recommend/trials/journal.ts'
-import { recordsIn, type LoggedTrial } from '../../tools/recommend/trials/trial-log.ts'
+import type { LoggedTrial } from '../../tools/recommend/trials/logged-trial.ts'
+import { earlierTrialsIn, inOrder, trialsIn } from '../../tools/recommend/trials/saved-rounds.ts'
 import { pageAssets } from '../call/page-assets.ts'
 import { resultText } from '../../harness/measure/result/read-run.ts'
 import { upgradeResult } from '../../harness/measure/result/upgrade-result.ts'
@@ -62,8 +63,8 @@ function upgraded(saved: PublishedRecommendation, folder: string): PublishedReco
 /** A search that a later release has resumed can have new trials, and still its earlier result. */
 function trialsBehind({ startedAt }: PublishedRecommendation, folder: string): readonly LoggedTrial[] {
   const entries = journalEntries(folder)
-  const earlier = recordsIn(entries, 'earlier-trial')
-  return earlier.some((trial) => trial.startedAt >= startedAt) ? earlier : recordsIn(entries)
+  const earlier = inOrder(earlierTrialsIn(entries))
+  return earlier.some((trial) => trial.startedAt >= startedAt) ? earlier : trialsIn(entries)
 }
 
 /** @returns the folder of the saved run. @throws ZktuneError DiskFailed */

@@ -5,7 +5,7 @@ import { writeOutputFile } from '../../base/io/output-file.ts'
 import { RealDisk } from '../../base/io/real-disk.ts'
 import { ZktuneError } from '../../base/kernel/errors.ts'
 import { Journal, JOURNAL_FILE } from '../../tools/recommend/trials/journal.ts'
-import { isCutByBudget, readRecord, recordJson, recordsIn } from '../../tools/recommend/trials/trial-log.ts'
+import { spareEntries } from '../../tools/recommend/trials/saved-rounds.ts'
 import { checkEntries } from './journal-shapes.ts'
 import type { Session } from './recommend-session.ts'
 import { upgradeJournal } from './upgrade-journal.ts'
@@ -46,18 +46,11 @@ export function readSavedSearch(folder: string): SavedSearch {
  */
 export function renewJournal(folder: string, session: object): void {
   const later = entriesIn(folder).slice(1) as readonly Entry[]
-  const used = recordsIn(later)
-  const unused = later
-    .flatMap((entry) => readRecord(entry, 'spare-trial') ?? [])
-    .filter(({ startedAt }) => !used.some((trial) => trial.startedAt === startedAt))
-  const spare = [...used, ...unused]
-    .filter((trial) => !isCutByBudget(trial))
-    .map((trial) => ({ ...recordJson(trial), kind: 'spare-trial' }))
   // The spare trials have run with the load of this calibration.
   const kept = later.filter(
     ({ kind, name }) => kind.startsWith('earlier-') || (kind === 'measurement' && name === 'calibration'),
   )
-  const lines = [{ kind: 'session', ...session }, ...kept, ...spare].map((entry) => JSON.stringify(entry))
+  const lines = [{ kind: 'session', ...session }, ...kept, ...spareEntries(later)].map((entry) => JSON.stringify(entry))
   writeOutputFile(resolve(folder, JOURNAL_FILE), `${lines.join('\n')}\n`)
 }
 

@@ -18,7 +18,7 @@ import { changedKeys, type Configuration } from '../../tools/recommend/space/con
 import { valueText } from '../../tools/recommend/trials/metric-effect.ts'
 import { MEDIANS, METRICS_OF } from '../../tools/recommend/trials/tests.ts'
 import { timeBudgetMs, USEFUL_TRIALS_MIN } from '../../tools/recommend/trials/trial-budget.ts'
-import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trials/trial-log.ts'
+import type { LoggedTrial, TrialRequest } from '../../tools/recommend/trials/logged-trial.ts'
 import { figuresText } from '../../tools/recommend/trials/worth.ts'
 import type { ProgressListener } from '../call/caller.ts'
 import { comparesFiles, expectedRunMs, gainMsOf } from '../../tools/recommend/run/stages.ts'

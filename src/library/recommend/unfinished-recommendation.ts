@@ -5,7 +5,8 @@ import { onDisk, RESULT_FILE } from '../../harness/measure/result/run-record.ts'
 import { makeFolders } from '../../base/io/make-folders.ts'
 import { writeOutputFile } from '../../base/io/output-file.ts'
 import { resultText } from '../../harness/measure/result/read-run.ts'
-import { crowdingOf, recordsIn } from '../../tools/recommend/trials/trial-log.ts'
+import { crowdingOf } from '../../tools/recommend/trials/logged-trial.ts'
+import { trialsIn } from '../../tools/recommend/trials/saved-rounds.ts'
 import { journalEntries, runFolder, UNFINISHED } from './saved-recommendation.ts'
 import type { Disturbance } from '../../base/kernel/disturbance.ts'
 import type { UnfinishedRecommendation } from '../../report/recommend/unfinished-document.ts'
@@ -22,7 +23,7 @@ export interface Unfinished {
 /** @returns the saved run; null without a finished trial. @throws ZktuneError DiskFailed */
 export function saveUnfinished({ folder, disturbances, comparisons }: Unfinished, parent: string): string | null {
   const entries = journalEntries(folder)
-  const trials = recordsIn(entries)
+  const trials = trialsIn(entries)
   const first = trials[0] ?? comparisons[0]
   if (first === undefined) return null
   const result: UnfinishedRecommendation = {

@@ -2,7 +2,7 @@
 import { rounded } from '../../base/text/numbers.ts'
 import { FAILOVER_METRIC } from '../../harness/measure/result/metric.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
-import { meanOf } from '../../tools/recommend/trials/trial-log.ts'
+import { meanOf } from '../../tools/recommend/trials/logged-trial.ts'
 import { list, type Document } from '../document/document.ts'
 
 export function capacitySection(recommendation: MeasuredRecommendation): Document {

@@ -3,11 +3,11 @@ import { changeText, counted, grouped } from '../../base/text/numbers.ts'
 import { metricName, metricUnit, metricWords, type MetricUnit } from '../../harness/measure/result/metric.ts'
 import type { MeasuredRecommendation } from '../../tools/recommend/decision/recommendation.ts'
 import { madeSettings, searchTrialsOf } from '../../tools/recommend/race/race-result.ts'
-import { pairsFor, type FigureEffect, type RaceRow } from '../../tools/recommend/race/row.ts'
+import { pairsFor, type TestedChange, type RaceRow } from '../../tools/recommend/race/row.ts'
 import { changedKeys } from '../../tools/recommend/space/configuration-space.ts'
 import { configurationWith } from '../../tools/recommend/trials/configured-plan.ts'
 import { valueText } from '../../tools/recommend/trials/metric-effect.ts'
-import type { LoggedTrial } from '../../tools/recommend/trials/trial-log.ts'
+import type { LoggedTrial } from '../../tools/recommend/trials/logged-trial.ts'
 import { linearAxis, logAxis, ratioAxis, tickText } from '../document/axis.ts'
 import { plot } from '../document/chart.ts'
 import { chart, right, table, type Document } from '../document/document.ts'
@@ -20,7 +20,7 @@ const SIDES = {
 } as const
 
 /** A confirmed gain with its interval, and a dot for each pair. @param finding the gain in words */
-export function pairsChart({ candidate, pairs }: RaceRow, gain: FigureEffect, finding: string): Document {
+export function pairsChart({ candidate, pairs }: RaceRow, gain: TestedChange, finding: string): Document {
   const { metric, before, after, low, high } = gain
   const samples = pairsFor(gain, pairs)
     .map(({ without, withChange }) => (withChange[metric] ?? NaN) / (without[metric] ?? NaN))

@@ -5,7 +5,7 @@ import { proposalFor, type MeasuredRecommendation } from '../../tools/recommend/
 import { hasWorked, searchTrialsOf } from '../../tools/recommend/race/race-result.ts'
 import { gainIn } from '../../tools/recommend/race/row.ts'
 import { valueText } from '../../tools/recommend/trials/metric-effect.ts'
-import { valuesOf } from '../../tools/recommend/trials/trial-log.ts'
+import { valuesOf } from '../../tools/recommend/trials/logged-trial.ts'
 
 const SIZE = 'size'
 

@@ -1,16 +1,10 @@
 /** Judges each configuration against the baseline from the recorded trials. */
 import { median } from 'simple-statistics'
 import { assert } from '../../base/kernel/assert.ts'
-import { isRate, findCost, metricKind, READ_PEAK, THROUGHPUT, WRITE_PEAK } from '../../harness/measure/result/metric.ts'
+import { isRate, findCost, READ_PEAK, THROUGHPUT, WRITE_PEAK } from '../../harness/measure/result/metric.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
-import { judgePairs, type PairedJudgement } from '../../base/stats/paired-verdict.ts'
-import {
-  conditionsOf,
-  despiteFailures,
-  isUsual,
-  underConditions,
-  type PairConditions,
-} from '../experiment/pair-conditions.ts'
+import type { PairedJudgement } from '../../base/stats/paired-verdict.ts'
+import { conditionsOf, isUsual, type PairConditions } from '../experiment/pair-conditions.ts'
 import { type Arm, differingOf, isUntested } from './arm.ts'
 import { lacksCollections } from './collections.ts'
 import { agreeOnSpikes, intervalEffect } from './snapshot-interval.ts'
@@ -33,7 +27,8 @@ import { missedRateText } from '../../harness/measure/result/missed-rate.ts'
 import { writeShareOf } from '../../plan/model/read-or-write.ts'
 import { RECORDED_NOISE } from '../experiment/recorded-noise.ts'
 import { addsDelay } from '../experiment/common-load.ts'
-import { warmPairs, type Pair } from './warm-pairs.ts'
+import { changeOf, judgeTogether, type Pair, type PairedMetric } from '../experiment/paired-change.ts'
+import { warmPairs } from './warm-pairs.ts'
 
 export interface Compared {
   /** The baseline first. */
@@ -52,9 +47,7 @@ export interface Compared {
   readonly bases?: ReadonlyMap<string, ThroughputBasis>
 }
 
-export type JudgedFigure = ComparedMetric &
-  PairedJudgement &
-  Pick<ComparedFigure, 'sharedSnapshots'> & { readonly values: readonly Pair[]; readonly conditions: PairConditions }
+export type JudgedFigure = ComparedMetric & PairedMetric & PairedJudgement & Pick<ComparedFigure, 'sharedSnapshots'>
 
 /** The metrics of each configuration besides the baseline, from its own pairs. All of them are judged together. */
 export function judgeMetrics(compared: Compared, all: readonly TrialRecord[]): readonly (readonly JudgedFigure[])[] {
@@ -64,6 +57,7 @@ export function judgeMetrics(compared: Compared, all: readonly TrialRecord[]): r
     calculated,
   } = compared
   assert(first !== undefined, 'a comparison has a baseline')
+  const isTable = others.length > 1
   const cells = others.flatMap((arm) => {
     const trials = ownPairs(all, first.label, arm.label)
     return metricsOf(compared, arm).map((metric) => ({
@@ -71,28 +65,10 @@ export function judgeMetrics(compared: Compared, all: readonly TrialRecord[]): r
       arm,
       values: metricPairs(trials, first, arm, metric),
       conditions: pairConditions(compared, [first, arm], trials, metric),
+      ...(isTable && metric.isSecondary && { weight: THRESHOLDS.secondaryWeight }),
     }))
   })
-  const isTable = others.length > 1
-  const judged = judgePairs(
-    cells.map(({ name, values, isHigherBetter, isSecondary, conditions }) =>
-      underConditions(
-        {
-          pairs: values.map(([left, right, correction = 1]) => [Math.log(left), Math.log(right * correction)]),
-          kind: metricKind(name),
-          isHigherBetter,
-          ...(isTable && isSecondary && { weight: THRESHOLDS.secondaryWeight }),
-        },
-        conditions,
-      ),
-    ),
-    minEffect,
-    THRESHOLDS.budgets[isTable ? 'table' : 'pair'],
-  )
-  const figures = cells.map((cell, at) => ({
-    ...cell,
-    ...despiteFailures(judged[at] as PairedJudgement, cell.conditions),
-  }))
+  const figures = judgeTogether(cells, minEffect, THRESHOLDS.budgets[isTable ? 'table' : 'pair'])
   return others.map((arm, index) => {
     const trials = ownPairs(all, first.label, arm.label)
     return figures
@@ -234,20 +210,15 @@ function figureOf(judged: JudgedFigure): ComparedFigure {
   const medianOf = (side: 0 | 1): number | null =>
     judged.pairs === 0 ? null : median(judged.values.map((pair) => pair[side]))
   return {
-    metric: judged.name,
+    ...changeOf(judged),
     unit: judged.unit,
     isHigherBetter: judged.isHigherBetter,
     ...(judged.isSecondary && { isSecondary: true }),
     ...(judged.values.some(([, , correction]) => correction !== undefined) && { isCorrected: true }),
     baseline: medianOf(0),
     value: medianOf(1),
-    ratio: judged.ratio,
-    low: judged.interval?.low ?? null,
-    high: judged.interval?.high ?? null,
     p: judged.p,
     adjustedP: judged.adjustedP,
-    pairs: judged.pairs,
-    verdict: judged.verdict,
     morePairs: judged.morePairs,
     ...(judged.lowerBounds && { lowerBounds: judged.lowerBounds }),
     ...(judged.stalls && { stalls: judged.stalls }),

@@ -23,6 +23,7 @@ import type { SecurityCosts } from './security-costs.ts'
 import type { FailedTrial, Metrics } from '../../harness/trial/trial.ts'
 import type { Calibration } from '../../harness/measure/calibration/plateau-search.ts'
 import type { VoidReason } from '../experiment/pair-method.ts'
+import type { PairedChange } from '../experiment/paired-change.ts'
 import type { ThroughputBasis } from '../experiment/throughput-basis.ts'
 import type { Stalls } from '../../base/stats/stalled-pairs.ts'
 import type { Disturbance } from '../../base/kernel/disturbance.ts'
@@ -174,9 +175,7 @@ export interface ComparedStages {
   readonly changed: readonly Stage[]
 }
 
-export interface ComparedFigure {
-  /** `all.opsPerSecond`, `set.p99`, `failover.withoutWritesMs`. */
-  readonly metric: string
+export interface ComparedFigure extends PairedChange {
   readonly unit: MetricUnit
   readonly isHigherBetter: boolean
   /** Present for a default metric that gets further pairs only if a few would decide it. */
@@ -188,16 +187,9 @@ export interface ComparedFigure {
   /** Medians over the pairs; null without pairs. */
   readonly baseline: number | null
   readonly value: number | null
-  /** Configuration / baseline: the geometric mean over the pairs. */
-  readonly ratio: number | null
-  /** The interval at `design.confidence`; null with fewer than two pairs. */
-  readonly low: number | null
-  readonly high: number | null
   /** p-value of `design.test` for this metric alone, and corrected for the other metrics. */
   readonly p: number
   readonly adjustedP: number
-  readonly pairs: number
-  readonly verdict: PairedVerdict
   /** Estimated number of additional pairs for a verdict; null when there is a verdict or no estimate. */
   readonly morePairs: number | null
   /** For a throughput at full load. Absent in the results of earlier releases, which had no shares. */

@@ -1,8 +1,6 @@
 /** JVMs get faster for minutes, and the slower side needs longer. Its first pairs then show a multiple of the real difference. */
 import { mean } from 'simple-statistics'
-
-/** The correction is a factor for their ratio. It evens out the CPU time that compilers and other programs took from each. */
-export type Pair = readonly [baseline: number, arm: number, correction?: number]
+import type { Pair } from '../experiment/paired-change.ts'
 
 /** A first pair is cold if the slower side has gained this factor since, and the ratio has shrunk by it. */
 const DRIFT = 1.2

@@ -7,7 +7,6 @@ import * as assets from '../../../src/library/call/page-assets.ts'
 import * as realTrials from '../../../src/tools/recommend/trials/ensemble-trials.ts'
 import * as rehearsal from '../../../src/tools/recommend/run/rehearse-recommendation.ts'
 import type { RecommendDocument } from '../../../src/report/recommend/published/published-result.ts'
-import { readRecord } from '../../../src/tools/recommend/trials/trial-log.ts'
 import { zktuneInFull as zktune } from '../zktune.ts'
 import { damageAt } from '../../../src/cli/runs/damaged-result.ts'
 import { JOURNAL_VERSION } from '../../../src/library/recommend/recommend-session.ts'
@@ -108,7 +107,7 @@ describe.each(VERSIONS)('a finished search of %s', (version) => {
     expect(first.ran).toBeGreaterThan(0)
     expect(faultsOf(first.json, 'RecommendDocument')).toEqual([])
     expect(first.json.earlierTrials?.map(({ metrics }) => metrics)).toEqual(
-      trials.map((trial) => readRecord(trial)?.outcome.metrics ?? {}),
+      trials.map((trial) => (trial['outcome'] as { metrics: object | null }).metrics ?? {}),
     )
     expect(fileIn('RECOMMENDATION.md')).toMatch(/Trials of an earlier release[^]*\| 1 \| .* ops\/s/)
     const kept = entriesIn(readFileSync(journalFile(), 'utf8'))

@@ -12,7 +12,7 @@ import type { DecidedProposal } from '../../../src/tools/recommend/decision/prop
 import type { MeasuredRecommendation } from '../../../src/tools/recommend/decision/recommendation.ts'
 import { withRows } from '../../../src/tools/recommend/decision/row-proposals.ts'
 import { parseObjective } from '../../../src/tools/recommend/facts/objective.ts'
-import { rowWithoutPairs, type FigureEffect, type RaceRow } from '../../../src/tools/recommend/race/row.ts'
+import { rowWithoutPairs, type TestedChange, type RaceRow } from '../../../src/tools/recommend/race/row.ts'
 import { SEARCH_OFFER, searchCandidate } from '../../../src/tools/recommend/search/wide-search.ts'
 import { CAPACITY } from '../../../src/tools/recommend/trials/latency-metrics.ts'
 import { factsWith } from '../../tools/recommend/facts-with.ts'
@@ -76,16 +76,17 @@ export function searchRow(
 ): RaceRow {
   const side = (index: 0 | 1) => Object.entries(edits).map(([key, values]) => [key, values[index]] as const)
   const candidate = searchCandidate(name, Object.fromEntries(side(1)), new Map(side(0)), (key) => edits[key]?.[0])
-  const effects = (gain === null ? [] : [gain]).map(({ ratio, low, high }): FigureEffect => ({
+  const effects = (gain === null ? [] : [gain]).map(({ ratio, low, high }): TestedChange => ({
     metric: CAPACITY,
     test: 'objective',
     before: 6_000,
     after: 6_000 * ratio,
+    ratio,
     low,
     high,
     pairs: 4,
     isSettled: false,
-    verdict: outcome === 'gain' ? 'better' : 'open',
+    verdict: outcome === 'gain' ? 'better' : 'inconclusive',
   }))
   return { ...rowWithoutPairs(candidate, outcome), effects }
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { warmPairs, type Pair } from '../../../src/tools/compare/warm-pairs.ts'
+import type { Pair } from '../../../src/tools/experiment/paired-change.ts'
+import { warmPairs } from '../../../src/tools/compare/warm-pairs.ts'
 
 const WARM: Pair[] = [
   [10_000, 17_000],

@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { Prng } from '../../../src/base/kernel/prng.ts'
 import { runPairs } from '../../../src/tools/recommend/race/pairs/trial-pairs.ts'
 import { armsOf } from '../compare/simulated-machine.ts'
-import { TrialLog, type LoggedTrial, type RunTrial } from '../../../src/tools/recommend/trials/trial-log.ts'
+import { TrialLog, type RunTrial } from '../../../src/tools/recommend/trials/trial-log.ts'
+import { roundsOf } from './journal-in-memory.ts'
 
 const SIDES = ['slow', 'quick']
 const [setup = null] = armsOf(['open', 'open'], { closed: true }).map(({ plan }) => ({ plan, costs: [] }))
@@ -16,8 +17,8 @@ const CALM = {
   isGeneratorFull: false,
 } as const
 
-async function pairs(canSlice: boolean, known: readonly LoggedTrial[] = [], spoilt = {}, earlierUs = 0) {
-  const kept: LoggedTrial[] = []
+async function pairs(canSlice: boolean, known: readonly object[] = [], spoilt = {}, earlierUs = 0) {
+  const journal = [...known]
   let together = 0
   const run: RunTrial = async ({ configuration }, shared) => {
     await shared?.turn?.meet()
@@ -32,9 +33,8 @@ async function pairs(canSlice: boolean, known: readonly LoggedTrial[] = [], spoi
     }
   }
   const log = new TrialLog({
-    known,
+    rounds: roundsOf(journal),
     run: Object.assign(run, { servers: { kind: 'new' as const, setupOf: () => setup } }),
-    keep: (each) => void kept.push(each),
   })
   if (earlierUs > 0) await log.trial({ purpose: 'given', fraction: 1, configuration: new Map([['side', 'slow']]) })
   await runPairs(log, {
@@ -44,7 +44,7 @@ async function pairs(canSlice: boolean, known: readonly LoggedTrial[] = [], spoi
     nextSides: ({ blocks }) => (blocks.length < 4 ? SIDES : []),
     requestOf: (side) => ({ purpose: 'validation', fraction: 1, configuration: new Map([['side', side]]) }),
   })
-  return { kept, together, all: log.all, counted: log.records.map(({ number }) => number) }
+  return { kept: journal.slice(known.length), together, all: log.all, counted: log.records.map(({ number }) => number) }
 }
 
 test('trials in slices get the same journal as trials one after the other', async () => {
@@ -53,10 +53,10 @@ test('trials in slices get the same journal as trials one after the other', asyn
   expect(sliced.kept).toEqual((await pairs(false)).kept)
 })
 
-test('a journal that ends within a pair repeats that pair in slices', async () => {
-  const { kept } = await pairs(false)
-  const resumed = await pairs(true, kept.slice(0, 3))
-  expect([resumed.all, resumed.kept]).toEqual([kept, kept.slice(2)])
+test('a search that has ended within its second pair repeats that pair in slices', async () => {
+  const { kept, all } = await pairs(false)
+  const resumed = await pairs(true, kept.slice(0, 1))
+  expect([resumed.all, resumed.kept, resumed.together]).toEqual([all, kept.slice(1), 6])
 })
 
 test.each([
@@ -72,6 +72,6 @@ test.each([{ hasElection: true }, { hasBacklog: true }, { slowestMs: 900 }])(
   async (spoilt) => {
     const { kept, together, counted } = await pairs(true, [], spoilt)
     expect([together, counted]).toEqual([2, [3, 4, 5, 6, 7, 8, 9, 10]])
-    expect(await pairs(true, kept.slice(0, 4))).toMatchObject({ together: 0, counted })
+    expect(await pairs(true, kept.slice(0, 2))).toMatchObject({ together: 0, counted })
   },
 )

@@ -4,8 +4,8 @@ import type { ProposalEvidence } from '../../../src/tools/recommend/decision/dou
 import { positionOf, type Surroundings } from '../../../src/tools/recommend/decision/position.ts'
 import { withEvidence, type TestedProposal } from '../../../src/tools/recommend/decision/proposal.ts'
 import { costsIn } from '../../../src/tools/recommend/race/cost-rule.ts'
-import { rowWithoutPairs } from '../../../src/tools/recommend/race/row.ts'
-import type { MetricEffect } from '../../../src/tools/recommend/trials/metric-effect.ts'
+import { rowWithoutPairs, type TestedChange } from '../../../src/tools/recommend/race/row.ts'
+import type { MetricEffect } from '../../../src/report/recommend/published/published-effects.ts'
 import { plannedChange } from './candidates/planned-change.ts'
 import { consentFor, proposalOf } from '../../../src/advice/judgement/proposal.ts'
 
@@ -33,7 +33,7 @@ function joint(figures: Record<string, number | null>[], gain: Partial<MetricEff
 }
 
 /** A confirmed gain, and the effect on the median write in its own pairs. */
-function paired(gain: Partial<MetricEffect>, write: Partial<MetricEffect>): Partial<TestedProposal> {
+function paired(gain: Partial<TestedChange>, write: Partial<TestedChange>): Partial<TestedProposal> {
   const same = {
     metric: 'write.p50',
     before: 900,
@@ -41,12 +41,13 @@ function paired(gain: Partial<MetricEffect>, write: Partial<MetricEffect>): Part
     pairs: 3,
     low: 0.96,
     high: 1.04,
-    verdict: 'open',
+    verdict: 'inconclusive',
   } as const
   const benefit = { ...GAIN, after: 60 * GIB, verdict: 'better', ...gain } as const
   const candidate = plannedChange('batches', { needsConsent: false, aims: [{ metric: WRITTEN, test: 'ordinary' }] })
   const effects = [benefit, { ...same, ...write }].map((each) => ({
     ...each,
+    ratio: each.after / each.before,
     test: 'ordinary' as const,
     isSettled: false,
   }))

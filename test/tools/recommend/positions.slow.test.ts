@@ -14,7 +14,7 @@ import { fittingChanges } from '../../../src/tools/recommend/candidates/fitting-
 import { listedChanges } from '../../../src/tools/recommend/decision/proposal.ts'
 import type { RehearsedChanges } from '../../../src/tools/recommend/decision/recommendation.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
-import type { TrialCheck, TrialOutcome } from '../../../src/tools/recommend/trials/trial-log.ts'
+import type { TrialCheck, TrialOutcome } from '../../../src/tools/recommend/trials/logged-trial.ts'
 import { describedRecommendation } from '../../report/recommend/recommendation-example.ts'
 import { recommended, shortScreenText } from './recommended.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'

@@ -8,6 +8,7 @@ import { Secret } from '../../../src/base/kernel/secret.ts'
 import { ALL_KNOWN } from '../../../src/config/catalogue/knowledge.ts'
 import { publishedTrials } from '../../../src/report/recommend/published/publish.ts'
 import { JOURNAL_FILE } from '../../../src/tools/recommend/trials/journal.ts'
+import { trialsIn } from '../../../src/tools/recommend/trials/saved-rounds.ts'
 import { faultsOf } from '../../cli/schema/published-schema.ts'
 import { writtenFiles } from '../../report/recommend/written-files.ts'
 import { recommended } from './recommended.ts'
@@ -20,9 +21,9 @@ beforeEach(() => (folder = temporaryFolder('zktune-recommended')))
 test('a finished tuning is resumed without new trials, and its document matches the published schema', async () => {
   const first = await recommended(new RealDisk(), folder)
   const lines = readFileSync(join(folder, JOURNAL_FILE), 'utf8').split('\n').slice(0, -1)
-  const kinds = lines.map((line) => (JSON.parse(line) as { kind: string }).kind)
-  expect(kinds.filter((kind) => kind !== 'trial')).toEqual(['session', 'measurement'])
-  expect(kinds.filter((kind) => kind === 'trial')).toHaveLength(first.ran.trials)
+  const entries = lines.map((line) => JSON.parse(line) as { kind: string })
+  expect([...new Set(entries.map(({ kind }) => kind))]).toEqual(['session', 'measurement'])
+  expect(trialsIn(entries)).toHaveLength(first.ran.trials)
 
   const again = await recommended(new RealDisk(), folder)
   expect(again.ran).toEqual({ trials: 0 })

@@ -4,12 +4,11 @@ import { verdictOf } from '../../../src/report/recommend/published/upgrade/versi
 import type { TrialRunner } from '../../../src/harness/trial/trial.ts'
 import { comparedMetric } from '../../../src/tools/compare/compared-metric.ts'
 import { runCompare } from '../../../src/tools/compare/run-compare.ts'
-import { effectOn } from '../../../src/tools/recommend/trials/metric-effect.ts'
+import { effectsIn } from '../../../src/tools/recommend/race/pair-figures.ts'
 import { arm, measured, request, storage } from '../../harness/trial/simulated-trial.ts'
 
 const load = { kind: 'open', ratePerSecond: 500, arrivals: 'constant' } as const
 const ARMS = [arm('A', 'a', { ...storage('a'), load }), arm('B', 'b', { ...storage('b'), load })]
-const WORDS = { better: 'better', worse: 'worse', same: 'no-difference', open: 'inconclusive' }
 
 /** The verdicts of compare and of the race. */
 async function verdicts(name: string, ratios: readonly number[]): Promise<readonly unknown[]> {
@@ -19,12 +18,11 @@ async function verdicts(name: string, ratios: readonly number[]): Promise<readon
     Promise.resolve(measured({ [name]: profiles.storage === 'a' ? 1 : (left.shift() ?? 0) }))
   const length = { kind: 'pairs', pairs: ratios.length } as const
   const { comparisons } = await runCompare(request(ARMS, { metrics: [metric], length }), {}, tryOnce)
-  const known = effectOn(
-    name,
-    ratios.map((ratio) => [{ [name]: 1 }, { [name]: ratio }]),
+  const [known] = effectsIn(
+    ratios.map((ratio) => ({ test: 'objective', without: { [name]: 1 }, withChange: { [name]: ratio } })),
+    { name: 'objective', metrics: [name] },
   )
-
-  return [comparisons[0]?.verdict, known && WORDS[known.verdict]]
+  return [comparisons[0]?.verdict, known?.verdict]
 }
 
 test.each([

@@ -13,7 +13,9 @@ import { runRace } from '../../../src/tools/recommend/run/run-race.ts'
 import { normal } from '../../../src/tools/recommend/search/coded-space.ts'
 import { ConfigurationSpace, type Configuration } from '../../../src/tools/recommend/space/configuration-space.ts'
 import { searchSpaceOf } from '../../../src/tools/recommend/space/search-space.ts'
-import { TrialLog, type LoggedTrial, type TrialOutcome } from '../../../src/tools/recommend/trials/trial-log.ts'
+import type { LoggedTrial, TrialOutcome } from '../../../src/tools/recommend/trials/logged-trial.ts'
+import { TrialLog } from '../../../src/tools/recommend/trials/trial-log.ts'
+import { roundsOf } from './journal-in-memory.ts'
 import { shippedProfiles } from '../../plan/shipped-profiles.ts'
 import { DEFAULT_SPACE_OPTIONS } from './space/default-options.ts'
 
@@ -61,7 +63,8 @@ interface SyntheticOptions {
   readonly trials?: number
   /** Instead of a number of trials. */
   readonly budgetMs?: number
-  readonly known?: readonly LoggedTrial[]
+  /** It gets the new entries. */
+  readonly journal?: object[]
   /** Receives each trial that was not taken from the journal. */
   readonly kept?: LoggedTrial[]
   /** Number of the trial that fails with an unexpected error. */
@@ -82,7 +85,7 @@ export async function tuned(text: string, options: SyntheticOptions = {}) {
     seed = 1,
     trials = 60,
     budgetMs,
-    known = [],
+    journal = [],
     kept = [],
     dieIn,
     outcome = outcomeOf,
@@ -91,8 +94,8 @@ export async function tuned(text: string, options: SyntheticOptions = {}) {
   } = options
   const space = options.space ?? new ConfigurationSpace(searchSpaceOf(planWith(text), DEFAULT_SPACE_OPTIONS, 2))
   const log = new TrialLog({
-    known,
-    keep: (record) => kept.push(record),
+    rounds: roundsOf(journal),
+    onRecord: (record, isReplayed) => void (isReplayed || kept.push(record)),
     run: ({ configuration, fraction, number }) => {
       if (number === dieIn) return Promise.reject(new Error('killed'))
       const ended = outcome(configuration, new Prng(seed).fork(`noise ${number}`), fraction)

@@ -12,7 +12,7 @@ import {
 import { messageSentence, titleOf } from '../../../advice/judgement/problem.ts'
 import { isTail } from '../../../tools/recommend/race/gain-rule.ts'
 import { figureText, ratioText } from '../../../tools/recommend/race/row-text.ts'
-import { gainIn, type FigureEffect, type RaceRow } from '../../../tools/recommend/race/row.ts'
+import { gainIn, type TestedChange, type RaceRow } from '../../../tools/recommend/race/row.ts'
 import { apacheNote } from '../../../tools/recommend/space/search-space.ts'
 import { isInServer } from '../../../tools/recommend/trials/metric-effect.ts'
 import { TAIL } from '../../../tools/recommend/trials/tests.ts'
@@ -154,7 +154,7 @@ function measuredChange(
 }
 
 /** The first table has the absolute figures of the main gain, and the test servers can lack a part of the delay that a remedy removes. */
-function gainSentence(gain: FigureEffect, row: RaceRow, recommendation: MeasuredRecommendation): string {
+function gainSentence(gain: TestedChange, row: RaceRow, recommendation: MeasuredRecommendation): string {
   const isInTable = leadingGain(recommendation)?.gain.promised === gain.after
   const text =
     isInTable || row.candidate.remedy !== undefined

@@ -20,6 +20,7 @@ import type { ChangedLine } from '../../../tools/recommend/facts/changed-line.ts
 import type { RaceRow } from '../../../tools/recommend/race/row.ts'
 import type { Measured } from '../../../tools/recommend/trials/saved-measurements.ts'
 import { costText, gainText, lineReason, questionText, reasonText, rowCostsText, whyText } from '../proposal-text.ts'
+import { publishedEffect, restoredChange, type FigureEffect } from './published-effects.ts'
 
 /** One difference between the user's deployment and the recommended one. Secrets are hidden. */
 export interface PublishedLine {
@@ -118,8 +119,10 @@ interface PublishedCandidate extends SharedFields {
   readonly dismissal?: string
 }
 
-export interface PublishedRaceRow extends Omit<RaceRow, 'candidate'> {
+export interface PublishedRaceRow extends Omit<RaceRow, 'candidate' | 'effects'> {
   readonly candidate: PublishedCandidate
+  /** The clearest gain comes first. A metric with fewer than two pairs is absent. */
+  readonly effects: readonly FigureEffect[]
 }
 
 export function publishedLine(line: ChangedLine): PublishedLine {
@@ -181,6 +184,7 @@ export function publishedRow(row: RaceRow): PublishedRaceRow {
   const { gain, needsConsent, questions, dismissal } = candidate
   return {
     ...row,
+    effects: row.effects.map(publishedEffect),
     candidate: {
       ...sharedFieldsOf(candidate),
       why: whyText(candidate),
@@ -195,7 +199,7 @@ export function publishedRow(row: RaceRow): PublishedRaceRow {
 }
 
 export function restoredRow(row: PublishedRaceRow): RaceRow {
-  return { ...row, candidate: restoredCandidate(row.candidate) }
+  return { ...row, candidate: restoredCandidate(row.candidate), effects: row.effects.map(restoredChange) }
 }
 
 export function restoredCandidate(published: PublishedCandidate): Candidate {

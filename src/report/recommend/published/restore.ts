@@ -5,7 +5,7 @@ import type { DecidedProposal } from '../../../tools/recommend/decision/proposal
 import type { MeasuredRecommendation, Recommendation } from '../../../tools/recommend/decision/recommendation.ts'
 import type { RaceResult } from '../../../tools/recommend/race/race-result.ts'
 import { SEARCH_OFFER } from '../../../tools/recommend/search/wide-search.ts'
-import type { LoggedTrial } from '../../../tools/recommend/trials/trial-log.ts'
+import type { LoggedTrial } from '../../../tools/recommend/trials/logged-trial.ts'
 import type { PublishedHead, PublishedRecommendation, RecommendDocument, RemoteAdvice } from './published-result.ts'
 import { KNOWN_CHANGES } from '../../../tools/recommend/candidates/known-changes.ts'
 import {

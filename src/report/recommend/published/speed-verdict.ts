@@ -6,7 +6,7 @@ import { appliedGains, type MeasuredRecommendation } from '../../../tools/recomm
 import { isMade } from '../../../tools/recommend/race/cost-rule.ts'
 import { gainOf } from '../../../tools/recommend/race/gain-rule.ts'
 import { chainedEffects, hasWorked } from '../../../tools/recommend/race/race-result.ts'
-import { gainIn, type FigureEffect, type RaceRow } from '../../../tools/recommend/race/row.ts'
+import { gainIn, type TestedChange, type RaceRow } from '../../../tools/recommend/race/row.ts'
 import { gainRange } from '../../../tools/recommend/trials/metric-effect.ts'
 
 /** A ratio, above 1 for better, with its 95 % interval. */
@@ -27,8 +27,6 @@ export type TuningVerdict =
   | { readonly kind: 'start-fails'; readonly what: string }
   /** No configuration ran and met the constraints. */
   | { readonly kind: 'nothing-works'; readonly what: string }
-
-const VERDICTS = { better: 'better', worse: 'worse', same: 'no-difference', open: 'inconclusive' } as const
 
 /** The rows of the verdict. A known change that needs `--accept` is the user's choice, not a result of the search. */
 export function keptRows(recommendation: MeasuredRecommendation): readonly RaceRow[] {
@@ -58,9 +56,9 @@ export function speedVerdict(
   return { kind: 'already-fine', gain: gainInterval(tried?.effects ?? [], metric) }
 }
 
-function gainInterval(effects: readonly FigureEffect[], metric: string): RatioInterval | null {
+function gainInterval(effects: readonly TestedChange[], metric: string): RatioInterval | null {
   const effect = effects.find((each) => each.metric === metric)
   if (effect === undefined) return null
   const { least, most } = gainRange(effect)
-  return { ratio: gainOf(effect), low: least, high: most, verdict: VERDICTS[effect.verdict] }
+  return { ratio: gainOf(effect), low: least, high: most, verdict: effect.verdict }
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { isClear, isConfirmedGain, isConfirmedLoss, isSame } from '../../../tools/recommend/race/gain-rule.ts'
 import { ratioText, whyUnmeasured } from '../../../tools/recommend/race/row-text.ts'
-import type { FigureEffect, RaceRow } from '../../../tools/recommend/race/row.ts'
+import type { TestedChange, RaceRow } from '../../../tools/recommend/race/row.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import type { BeforeAndAfter } from '../../../tools/recommend/trials/worth.ts'
 import { paragraph, right, table, type Document } from '../../document/document.ts'
@@ -101,7 +101,7 @@ function isLeftToUser({ candidate }: RaceRow, changed: RecommendedDeployment | n
 }
 
 /** The measurements of a written change describe the files only if its trials had the same other changes. */
-function shownEffects({ effects, unknownGain }: RaceRow): readonly FigureEffect[] {
+function shownEffects({ effects, unknownGain }: RaceRow): readonly TestedChange[] {
   return unknownGain === undefined ? effects : []
 }
 
@@ -112,15 +112,15 @@ function unfinishedText({ outcome, candidate, effects }: RaceRow): string {
   return `${candidate.label}: the budget ran out before the result was clear. So far, the trials show ${ratioText(effect)}.`
 }
 
-function writeIn(row: RaceRow): FigureEffect | undefined {
+function writeIn(row: RaceRow): TestedChange | undefined {
   return shownEffects(row).find(({ metric, test }) => WRITES.includes(metric) && test !== 'objective')
 }
 
-function throughputIn(row: RaceRow): FigureEffect | undefined {
+function throughputIn(row: RaceRow): TestedChange | undefined {
   return shownEffects(row).find(({ metric }) => metric === CAPACITY)
 }
 
-export function cellText(effect: FigureEffect | undefined): string {
+export function cellText(effect: TestedChange | undefined): string {
   if (effect === undefined) return '-'
   if (!isClear(effect)) return isSame(effect) ? 'same' : 'unclear'
   if (hasStableRatio(effect.metric)) return changeText(effect.after / effect.before)
@@ -140,7 +140,7 @@ function otherText(row: RaceRow): string {
     return `${metricWords(calculated.metric)} ${changeText(calculated.after / calculated.before)}*`
   if (costs.some(({ kind }) => kind === 'stale-answers')) return 'stale reads'
   const others = effects.filter((each) => each !== writeIn(row) && each !== throughputIn(row))
-  const decides = (each: FigureEffect): boolean =>
+  const decides = (each: TestedChange): boolean =>
     each === effects[0] && (outcome === 'gain' || each.test === 'objective' || !isForSpeed(candidate))
   const effect = others.find(decides) ?? (outcome === 'gain' ? others.find(isConfirmedLoss) : undefined)
   return effect === undefined ? '-' : `${metricWords(effect.metric)} ${cellText(effect)}`

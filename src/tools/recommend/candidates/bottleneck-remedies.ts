@@ -1,7 +1,7 @@
 /** Links each bottleneck that a run can report to the changes that `recommend` tests for it, or to the reason why no setting helps. */
 import type { LimitingSetting } from '../../../harness/measure/bottleneck/signs.ts'
 import type { BottleneckCause } from '../../../harness/measure/result/bench-result.ts'
-import type { Cause } from '../trials/trial-log.ts'
+import type { Cause } from '../trials/logged-trial.ts'
 import { returnName } from './candidate.ts'
 
 interface Relief {

@@ -44,7 +44,7 @@ function isSearchFinished({ race, today }: MeasuredRecommendation): boolean {
   if (race.trialCount === 0 || rows.some(({ outcome }) => outcome === 'no-time')) return false
   // The interval shows a gain, but a verdict needs more pairs.
   const isNearVerdict = ({ outcome, effects: [first] }: RaceRow): boolean =>
-    outcome === 'unconfirmed' && first?.verdict === 'open' && gainRange(first).least > 1
+    outcome === 'unconfirmed' && first?.verdict === 'inconclusive' && gainRange(first).least > 1
   if (!hasGain && rows.some(isNearVerdict)) return false
   if (!race.hasWideSearch) return today === undefined || !isBusy(today) || searchTrialsOf(race).length > 0
   return (

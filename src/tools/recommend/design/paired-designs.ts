@@ -24,7 +24,7 @@ import { comparePrices, type PricingContext } from '../race/pairs/price-comparis
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import { geometricMean, median } from 'simple-statistics'
 import { metricPairs } from '../../compare/compare-judge.ts'
-import type { Pair } from '../../compare/warm-pairs.ts'
+import type { Pair } from '../../experiment/paired-change.ts'
 import type { BeforeAfter, ComparedSoFar, MeasuredDesign, PlannedDesign } from './design.ts'
 
 type Progress = Pick<BenchProgress, 'phase' | 'totalMs' | 'opsPerSecond'>

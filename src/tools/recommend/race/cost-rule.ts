@@ -18,7 +18,7 @@ import {
   PAIRS_FOR_ESTIMATE,
   STRIKING_TAIL,
 } from './gain-rule.ts'
-import { estimateOf, gainIn, type FigureEffect, type RacePair, type RaceRow, type RowCost } from './row.ts'
+import { estimateOf, gainIn, type TestedChange, type RacePair, type RaceRow, type RowCost } from './row.ts'
 import type { Concern } from '../../../advice/judgement/proposal.ts'
 import { concernsIn } from '../candidates/consent.ts'
 
@@ -29,7 +29,7 @@ const EXCLUDED_LOSS = 1.25
 /** The pairs of a candidate so far. */
 export interface Standing extends Pick<RaceRow, 'candidate' | 'effects' | 'pairs' | 'staleAnswers'> {
   /** Null for a candidate that needs none. */
-  readonly gain: FigureEffect | null
+  readonly gain: TestedChange | null
 }
 
 export function isMade(row: RaceRow): boolean {
@@ -89,7 +89,7 @@ export function isCostOpen(test: TestName, standing: Standing): boolean {
 }
 
 function lossIn(
-  effect: FigureEffect,
+  effect: TestedChange,
   standing: Standing,
 ): 'loss' | 'small-loss' | 'possible-loss' | 'not-excluded' | null {
   const { candidate, gain } = standing
@@ -112,20 +112,20 @@ function isGuarded({ metric, test }: TestedFigure): boolean {
   return metric === CAPACITY || isMedian(metric) || test === 'objective'
 }
 
-function excludesLoss(effect: FigureEffect, standing: Standing): boolean {
+function excludesLoss(effect: TestedChange, standing: Standing): boolean {
   if (isBearable(effect, standing)) return true
   return !looksWorse(effect) && gainRange(effect).least > 1 / Math.max(EXCLUDED_LOSS, leastFactor(effect))
 }
 
 /** Less throughput needs no consent if the user has another objective, if enough remains, or if a default halves a latency. */
-function isBearable(effect: FigureEffect, { candidate, gain }: Standing): boolean {
+function isBearable(effect: TestedChange, { candidate, gain }: Standing): boolean {
   if (effect.metric !== CAPACITY || effect.test !== 'full' || gain === null) return false
   const isOutweighed =
     candidate.source === 'own' && gainOf(gain) >= factors.outweighingGain && gainOf(effect) >= factors.bearableHarm
   return gain.test === 'objective' || isOutweighed || hasSpareCapacity(effect, candidate)
 }
 
-function hasSpareCapacity({ metric, after }: FigureEffect, { remedy }: Candidate): boolean {
+function hasSpareCapacity({ metric, after }: TestedChange, { remedy }: Candidate): boolean {
   return metric === CAPACITY && after >= (remedy?.neededCapacity ?? Infinity)
 }
 

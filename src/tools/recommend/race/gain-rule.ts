@@ -5,7 +5,7 @@ import { isForSpeed, type Candidate } from '../candidates/candidate.ts'
 import { gainRange, isSteady } from '../trials/metric-effect.ts'
 import { TAIL, type TestedFigure } from '../trials/tests.ts'
 import { isWorthwhile, type BeforeAndAfter } from '../trials/worth.ts'
-import type { FigureEffect } from './row.ts'
+import type { TestedChange } from './row.ts'
 
 const { factors, pairs: PAIRS } = THRESHOLDS
 /** A client does not notice a smaller change of a median. */
@@ -54,32 +54,32 @@ export function looksWorse(estimate: Estimate): boolean {
 }
 
 /** Whether the pairs show a difference. Two of them can agree by chance, and a tail needs the verdict of the judge. */
-export function isClear(effect: FigureEffect): boolean {
+export function isClear(effect: TestedChange): boolean {
   const { verdict, pairs, low, high } = effect
-  if (verdict !== 'open') return verdict !== 'same'
+  if (verdict !== 'inconclusive') return verdict !== 'no-difference'
   const least = 1 + THRESHOLDS.minEffect
   return !isTail(effect) && pairs >= PAIRS.verdict && (low > least || high < 1 / least)
 }
 
 /** Whether the estimate is too small to count, and the pairs exclude twice that limit. */
-export function isSame(effect: FigureEffect): boolean {
+export function isSame(effect: TestedChange): boolean {
   const most = 2 * leastFactor(effect) - 1
   const isSmall = !looksBetter(effect) && !looksWorse(effect)
   return effect.isGeneratorFull !== true && isSmall && effect.high < most && effect.low > 1 / most
 }
 
-export function isConfirmedGain(effect: FigureEffect): boolean {
+export function isConfirmedGain(effect: TestedChange): boolean {
   return (
     effect.verdict === 'better' && looksBetter(effect) && (effect.pairs >= PAIRS.verdict || isSteady(effect.metric))
   )
 }
 
-export function isConfirmedLoss(effect: FigureEffect): boolean {
+export function isConfirmedLoss(effect: TestedChange): boolean {
   return looksWorse(effect) && isClear(effect)
 }
 
 /** Whether a figure that the candidate has not named deserves new pairs. */
-export function isWorthConfirming(effect: FigureEffect): boolean {
+export function isWorthConfirming(effect: TestedChange): boolean {
   if (!looksBetter(effect)) return false
   if (isTail(effect)) return effect.pairs >= PAIRS.verdict && (gainOf(effect) >= STRIKING_TAIL || isClear(effect))
   if (gainOf(effect) >= factors.outweighingGain) return true
@@ -91,13 +91,13 @@ export function isWorthConfirming(effect: FigureEffect): boolean {
 }
 
 /** The estimates that are farthest beyond their limit come first. A tail follows the others, because it moves with them. */
-export function largestFirst(effects: readonly FigureEffect[]): readonly FigureEffect[] {
-  const sizeOf = (effect: FigureEffect): number => Math.log(gainOf(effect)) / Math.log(leastFactor(effect))
+export function largestFirst(effects: readonly TestedChange[]): readonly TestedChange[] {
+  const sizeOf = (effect: TestedChange): number => Math.log(gainOf(effect)) / Math.log(leastFactor(effect))
   return effects.toSorted((one, other) => Number(isTail(one)) - Number(isTail(other)) || sizeOf(other) - sizeOf(one))
 }
 
 /** Whether further pairs may make a figure worth confirming. */
-export function maySelect(effect: FigureEffect): boolean {
+export function maySelect(effect: TestedChange): boolean {
   return effect.pairs < PAIRS.verdict || (effect.pairs < PAIRS_FOR_ESTIMATE && looksBetter(effect) && !isTail(effect))
 }
 
@@ -106,7 +106,7 @@ export function maySelect(effect: FigureEffect): boolean {
  *
  * @param isLikely one bad pair must not end its chance
  */
-export function mayConfirm(effect: FigureEffect, isLikely: boolean): boolean {
+export function mayConfirm(effect: TestedChange, isLikely: boolean): boolean {
   const { pairs, isSettled } = effect
   const { least, most } = gainRange(effect)
   if (isConfirmedGain(effect)) return !isSettled && pairs < PAIRS_FOR_INTERVAL
@@ -118,14 +118,14 @@ export function mayConfirm(effect: FigureEffect, isLikely: boolean): boolean {
 }
 
 /** A third pair gives a loss its figure. Three pairs can agree on a small loss by chance, so that gets a fourth. */
-function isLossOpen(effect: FigureEffect): boolean {
+function isLossOpen(effect: TestedChange): boolean {
   const { pairs, verdict } = effect
   if (pairs < PAIRS.verdict) return looksWorse(effect) && !isClear(effect)
   return pairs === PAIRS.verdict && verdict === 'worse' && gainOf(effect) > 1 / factors.small ** 2
 }
 
 /** The estimate is at least halfway to a gain that counts. */
-function isPromising(effect: FigureEffect): boolean {
+function isPromising(effect: TestedChange): boolean {
   return gainOf(effect) ** 2 >= leastFactor(effect)
 }
 

@@ -5,7 +5,7 @@ import { isUsual } from '../../experiment/pair-conditions.ts'
 import { productionRate, recordedRate, hasFullLoad } from '../facts/checked-load.ts'
 import type { Objective } from '../facts/objective.ts'
 import { todaysTrials } from '../trials/survey.ts'
-import { meanOf, type LoggedTrial } from '../trials/trial-log.ts'
+import { meanOf, type LoggedTrial } from '../trials/logged-trial.ts'
 import { madeSettings, trialsWith, type RaceResult } from './race-result.ts'
 import { hasStatedLoad } from '../../../plan/model/plan-traits.ts'
 

@@ -21,7 +21,7 @@ import {
 } from './gain-rule.ts'
 import type { Comparison } from './pairs/comparison.ts'
 import type { RaceTest } from './race-tests.ts'
-import { estimateOf, type FigureEffect, type RaceRow } from './row.ts'
+import { estimateOf, type TestedChange, type RaceRow } from './row.ts'
 
 const { pairs: PAIRS } = THRESHOLDS
 
@@ -41,7 +41,7 @@ export async function measureGainAndCosts(
   const hasGain = effectsOn(aims, comparison).some(isConfirmedGain)
   const selected = countsAnyGain && !hasGain ? await selectAndConfirm(comparison, aims) : []
   const figures = [...aims, ...selected]
-  const gainNow = (): FigureEffect | null => effectsOn(figures, comparison).find(isConfirmedGain) ?? null
+  const gainNow = (): TestedChange | null => effectsOn(figures, comparison).find(isConfirmedGain) ?? null
   const first = gainNow()
   if (first !== null && isWanted(candidate, first)) {
     for (const test of comparison.tests)
@@ -134,7 +134,7 @@ async function selectAndConfirm(
   aims: readonly TestedFigure[],
 ): Promise<readonly TestedFigure[]> {
   const selected: TestedFigure[] = []
-  const open = (): readonly FigureEffect[] =>
+  const open = (): readonly TestedChange[] =>
     comparison.effects.filter(
       (effect) => !effectsOn(aims, comparison).includes(effect) && !selected.some(({ test }) => test === effect.test),
     )
@@ -161,7 +161,7 @@ async function selectAndConfirm(
   }
 }
 
-function effectsOn(figures: readonly TestedFigure[], { effects }: Comparison): readonly FigureEffect[] {
+function effectsOn(figures: readonly TestedFigure[], { effects }: Comparison): readonly TestedChange[] {
   return figures.flatMap(
     ({ metric, test }) =>
       effects.find((each) => each.metric === metric && (each.test === test || findCost(metric) !== null)) ?? [],
@@ -171,7 +171,7 @@ function effectsOn(figures: readonly TestedFigure[], { effects }: Comparison): r
 function standingOf(
   candidate: Candidate,
   { effects, pairs, staleAnswers }: Comparison,
-  gain: FigureEffect | null,
+  gain: TestedChange | null,
 ): Standing {
   return { candidate, effects, pairs, gain, ...(staleAnswers && { staleAnswers }) }
 }
@@ -189,7 +189,7 @@ function outcomeWithoutGain(
   return selected.length > 0 ? 'unconfirmed' : 'no-gain'
 }
 
-function rowOf(standing: Standing, outcome: RaceRow['outcome'], comparison: Comparison, first?: FigureEffect): RaceRow {
+function rowOf(standing: Standing, outcome: RaceRow['outcome'], comparison: Comparison, first?: TestedChange): RaceRow {
   const { gain, ...measured } = standing
   const { failure, baselineFailure, cutShort, tests } = comparison
   const lacksPairs = (test: RaceTest): boolean =>

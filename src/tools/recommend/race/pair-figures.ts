@@ -1,11 +1,13 @@
 /** From the figures of two trials to a pair, and from pairs to effects. */
-import type { PairConditions } from '../../experiment/pair-conditions.ts'
+import { mean } from 'simple-statistics'
+import { PLAIN_CONDITIONS, type PairConditions } from '../../experiment/pair-conditions.ts'
+import { changeOf, judgeTogether, type Pair } from '../../experiment/paired-change.ts'
 import { LATENCY_METRICS, mediansOf } from '../trials/latency-metrics.ts'
-import { effectOn, judgeMetric, type MetricPair } from '../trials/metric-effect.ts'
+import { isMoreBetter } from '../trials/metric-effect.ts'
 import type { Survey } from '../trials/survey.ts'
 import { MEDIANS } from '../trials/tests.ts'
 import type { RaceTest } from './race-tests.ts'
-import { pairsFor, type FigureEffect, type RacePair } from './row.ts'
+import { pairsFor, type TestedChange, type RacePair } from './row.ts'
 
 type Figures = Pick<Survey, 'metrics'> & Partial<Pick<Survey, 'costs'>>
 type Judged = Pick<RaceTest, 'name' | 'metrics'>
@@ -33,21 +35,31 @@ export function racePairOf({ name, metrics }: Judged, without: Figures, withChan
   }
 }
 
+/** Each metric is judged alone, because new pairs must confirm a gain that these pairs have chosen. One with fewer than two pairs is absent. */
 export function effectsIn(
   pairs: readonly RacePair[],
   { name: test, metrics }: Judged,
-  conditions?: PairConditions,
-): readonly FigureEffect[] {
-  return metrics.flatMap((metric): FigureEffect | [] => {
-    const own = pairsFor({ metric, test }, pairs).map(({ without, withChange }): MetricPair => [
-      without,
-      withChange,
-      conditions,
-    ])
-    const judged = judgeMetric(metric, own)
-    const effect = effectOn(metric, own, judged)
-    return effect === null
-      ? []
-      : { ...effect, test, isSettled: judged.isSettled, ...(judged.lowerBounds && { isGeneratorFull: true }) }
+  conditions: PairConditions = PLAIN_CONDITIONS,
+): readonly TestedChange[] {
+  return metrics.flatMap((name) => {
+    const values = pairsFor({ metric: name, test }, pairs)
+      .map(({ without, withChange }): Pair => [without[name] ?? 0, withChange[name] ?? 0])
+      .filter((pair) => pair.every((value = 1) => value > 0 && Number.isFinite(value)))
+    return judgeTogether([{ name, values, conditions, isHigherBetter: isMoreBetter(name) }]).flatMap(
+      (judged): TestedChange | [] => {
+        const { ratio, interval, isSettled, lowerBounds } = judged
+        if (ratio === null || interval === null) return []
+        const before = Math.exp(mean(values.map(([without]) => Math.log(without))))
+        const means = { before, after: before * ratio, ratio }
+        return {
+          ...changeOf(judged),
+          ...interval,
+          ...means,
+          test,
+          isSettled,
+          ...(lowerBounds && { isGeneratorFull: true }),
+        }
+      },
+    )
   })
 }

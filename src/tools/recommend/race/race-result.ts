@@ -3,10 +3,10 @@ import type { Metrics } from '../../../harness/trial/trial.ts'
 import { settingsOfAll } from '../candidates/candidate.ts'
 import { settingsText, type SettingValues } from '../facts/settings.ts'
 import type { Configuration } from '../space/configuration-space.ts'
-import { changedIn, type Cause, type LoggedTrial, type TrialCheck } from '../trials/trial-log.ts'
+import { changedIn, type Cause, type LoggedTrial, type TrialCheck } from '../trials/logged-trial.ts'
 import { isMade } from './cost-rule.ts'
 import { gainOf, isConfirmedGain, largestFirst } from './gain-rule.ts'
-import type { FigureEffect, RaceRow } from './row.ts'
+import type { TestedChange, RaceRow } from './row.ts'
 
 export interface RaceResult {
   /** In the order of their pairs. */
@@ -68,11 +68,11 @@ export function searchTrialsOf({ trials }: Pick<RaceResult, 'trials'>): readonly
 }
 
 /** Each row was measured on top of those before it, so their factors multiply, and their errors add in squares. The largest gain first. */
-export function chainedEffects(rows: readonly RaceRow[]): readonly FigureEffect[] {
+export function chainedEffects(rows: readonly RaceRow[]): readonly TestedChange[] {
   if (rows.some(({ unknownGain }) => unknownGain !== undefined)) return []
   const [first, ...later] = rows
   if (first === undefined || later.length === 0) return first?.effects ?? []
-  const chained = first.effects.flatMap((start): FigureEffect | [] => {
+  const chained = first.effects.flatMap((start): TestedChange | [] => {
     const own = rows.flatMap(
       ({ effects }) => effects.find(({ metric, test }) => metric === start.metric && test === start.test) ?? [],
     )
@@ -82,13 +82,14 @@ export function chainedEffects(rows: readonly RaceRow[]): readonly FigureEffect[
     const whole = {
       ...start,
       after: start.before * ratio,
+      ratio,
       low: ratio / margin,
       high: ratio * margin,
       pairs: Math.min(...own.map(({ pairs }) => pairs)),
     }
     const direction = gainOf(whole) > 1 ? 'better' : 'worse'
     const isShown = own.some(({ verdict }) => verdict === direction) && (whole.low > 1 || whole.high < 1)
-    return { ...whole, verdict: isShown ? direction : 'open' }
+    return { ...whole, verdict: isShown ? direction : 'inconclusive' }
   })
   return [...new Set([...largestFirst(chained.filter(isConfirmedGain)), ...chained])]
 }

@@ -12,7 +12,7 @@ import { shareOf } from '../space/workload-activities.ts'
 import { configurationWith, valuesOutside } from '../trials/configured-plan.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import { MEDIANS, METRICS_OF, TAIL, type CostTest, type TestedFigure, type TestName } from '../trials/tests.ts'
-import type { TrialCheck, TrialPurpose, TrialRequest } from '../trials/trial-log.ts'
+import type { TrialCheck, TrialPurpose, TrialRequest } from '../trials/logged-trial.ts'
 
 export interface RaceTest {
   readonly name: TestName

@@ -6,10 +6,10 @@ import { staleAnswersText } from '../../experiment/stale-text.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import { hasStableRatio, isSteady } from '../trials/metric-effect.ts'
 import { figuresText } from '../trials/worth.ts'
-import type { FigureEffect, RaceRow, RowCost } from './row.ts'
+import type { TestedChange, RaceRow, RowCost } from './row.ts'
 
 /** `write p50 2.8 instead of 16 ms at 200 ops/s (-82 %, 95 % interval -85 % to -79 %)` */
-export function figureText(effect: FigureEffect, ratePerSecond: number | null): string {
+export function figureText(effect: TestedChange, ratePerSecond: number | null): string {
   const { metric, test, before, after } = effect
   const range = isSteady(metric) ? '' : `, ${isTooWide(effect) ? '' : '95 % interval '}${changeRange(effect)}`
   const atRate = test === 'light' && ratePerSecond !== null ? ` at ${rateText(ratePerSecond)}` : ''
@@ -21,7 +21,7 @@ export function figureText(effect: FigureEffect, ratePerSecond: number | null): 
 }
 
 /** `throughput +31 % (95 % interval +10 % to +56 %)` */
-export function ratioText(effect: FigureEffect): string {
+export function ratioText(effect: TestedChange): string {
   return `${metricWords(effect.metric)} ${changeText(effect.after / effect.before)} (${isTooWide(effect) ? '' : '95 % interval '}${changeRange(effect)})`
 }
 

@@ -3,10 +3,10 @@ import { geometricMean, mean } from 'simple-statistics'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import { findCost } from '../../../harness/measure/costs/cost-metrics.ts'
 import type { Metrics } from '../../../harness/trial/trial.ts'
+import type { PairedChange } from '../../experiment/paired-change.ts'
 import type { StaleComparison } from '../../experiment/stale-answers.ts'
 import type { Candidate } from '../candidates/candidate.ts'
 import { CAPACITY, LATENCY_METRICS, mediansOf } from '../trials/latency-metrics.ts'
-import type { MetricEffect } from '../trials/metric-effect.ts'
 import { METRICS_OF, type TestedFigure, type TestName } from '../trials/tests.ts'
 import type { BeforeAndAfter } from '../trials/worth.ts'
 
@@ -18,7 +18,11 @@ export interface RacePair {
   readonly addedByLogMs?: Metrics
 }
 
-export interface FigureEffect extends MetricEffect, TestedFigure {
+/** A change in one test of the race, with at least two pairs. `before` and `after` are geometric means. */
+export interface TestedChange extends PairedChange, TestedFigure, BeforeAndAfter {
+  readonly ratio: number
+  readonly low: number
+  readonly high: number
   /** More pairs would hardly change the verdict. */
   readonly isSettled: boolean
   /** The load generator was the limit, so the interval excludes no gain. */
@@ -57,7 +61,7 @@ export interface RaceRow {
     | 'calculated'
     | 'not-measured'
   /** The clearest gain comes first. A metric with fewer than two pairs is absent. */
-  readonly effects: readonly FigureEffect[]
+  readonly effects: readonly TestedChange[]
   readonly costs: readonly RowCost[]
   /** Empty in a result of a release before 0.9.0. */
   readonly pairs: readonly RacePair[]
@@ -78,7 +82,7 @@ export function rowWithoutPairs(candidate: Candidate, outcome: RaceRow['outcome'
 }
 
 /** The confirmed gain; null: there is none, it has no figure, or it belongs to another combination of changes. */
-export function gainIn({ outcome, effects: [gain], unknownGain }: RaceRow): FigureEffect | null {
+export function gainIn({ outcome, effects: [gain], unknownGain }: RaceRow): TestedChange | null {
   return outcome === 'gain' && unknownGain === undefined ? (gain ?? null) : null
 }
 

@@ -13,7 +13,8 @@ import { Race } from '../race/race.ts'
 import type { RaceRow } from '../race/row.ts'
 import { needsShortForm } from '../race/same-code.ts'
 import type { Measured, SavedMeasurements } from '../trials/saved-measurements.ts'
-import { TrialLog, type LoggedTrial, type RunTrial } from '../trials/trial-log.ts'
+import type { LoggedTrial } from '../trials/logged-trial.ts'
+import { TrialLog, type RunTrial } from '../trials/trial-log.ts'
 import type { CostName } from '../../../harness/measure/costs/cost-metrics.ts'
 
 interface AdviceOptions {
@@ -68,8 +69,8 @@ async function measure(
 ): Promise<Measured<RaceRow>> {
   const { run, leftMs, hasTimeToSpare, onRecord, onCandidate } = options
   const { plan, objective, seed, today } = advice
-  // The sets depend on `--accept`, so their trials have no fixed place in the journal.
-  const log = new TrialLog({ known: [], keep: () => undefined, run, onRecord, before: advice.race.trialCount })
+  // The sets depend on `--accept`, so the journal keeps their rows instead of their trials.
+  const log = new TrialLog({ run, onRecord, before: advice.race.trialCount })
   const conditions = {
     plan,
     objective,

@@ -18,7 +18,7 @@ import type { Configuration, ConfigurationSpace } from '../space/configuration-s
 import { FAILOVER_VOTERS_MIN } from '../trials/ensemble-trials.ts'
 import { CAPACITY, mediansOf } from '../trials/latency-metrics.ts'
 import { TrialBudget, type BudgetInput } from '../trials/trial-budget.ts'
-import { isCutByBudget, type LoggedTrial, type TrialRequest } from '../trials/trial-log.ts'
+import { isCutByBudget, type LoggedTrial, type TrialRequest } from '../trials/logged-trial.ts'
 import { expectedTrials } from './expected-duration.ts'
 import type { TuningStage } from './recommend-task.ts'
 

@@ -34,7 +34,8 @@ import { madeSettings, trialsWith } from '../race/race-result.ts'
 import { changedPlan, withSettings } from '../trials/configured-plan.ts'
 import { SavedMeasurements } from '../trials/saved-measurements.ts'
 import { Journal } from '../trials/journal.ts'
-import { crowdingOf, readRecord, valuesOf } from '../trials/trial-log.ts'
+import { crowdingOf, valuesOf } from '../trials/logged-trial.ts'
+import { earlierTrialsIn } from '../trials/saved-rounds.ts'
 import type { BeforeAfter, DesignTable } from '../design/design.ts'
 import { measureDesigns } from '../design/measure-designs.ts'
 import { choicesIn } from '../trials/earlier-choices.ts'
@@ -75,12 +76,13 @@ export async function runTrials(
   try {
     if (entries.length === 0) journal.append({ kind: 'session', ...session })
     if (onUnsaved !== undefined) journal.onFailure(onUnsaved)
-    const { evidence, ...inputs } = await new RecommendationRun({ task, options, journal, entries, servers }).run()
+    const saved = new SavedMeasurements(journal, entries, options.disturbances)
+    const { evidence, ...inputs } = await new RecommendationRun({ task, options, saved, entries, servers }).run()
     const disturbances = [
       ...entries.flatMap((entry) => (entry as { disturbance?: Disturbance }).disturbance ?? []),
       ...repeated(),
     ]
-    const earlierTrials = listedTrials(entries.flatMap((entry) => readRecord(entry, 'earlier-trial') ?? []))
+    const earlierTrials = listedTrials(earlierTrialsIn(entries))
     const results = {
       ...evidence.results,
       ...(disturbances.length > 0 && { disturbances }),
@@ -118,10 +120,10 @@ class RecommendationRun implements Record<StageName, StageWork> {
   #rehearsalMs: number | null = null
 
   constructor(context: StageContext) {
-    const { task, journal, entries, options } = context
+    const { task, saved } = context
     this.#context = context
     this.#task = task
-    this.#saved = new SavedMeasurements(journal, entries, options.disturbances)
+    this.#saved = saved
     this.#findings = { hasChanges: true, hasOnlyDesigns: task.design?.triesSettings === false, surveyMs: 0 }
     this.#trials = beforeTrials(task)
     this.#endMs = deadlineOf(context)
@@ -239,7 +241,7 @@ class RecommendationRun implements Record<StageName, StageWork> {
   }
 
   async calibration(): Promise<void> {
-    this.#load = await calibratedLoad(planWithinBudget(this.#task), this.#saved, this.#context)
+    this.#load = await calibratedLoad(planWithinBudget(this.#task), this.#context)
   }
 
   async trials(): Promise<void> {

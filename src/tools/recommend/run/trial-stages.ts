@@ -17,20 +17,12 @@ import { fasterLog } from '../space/disk-bounds.ts'
 import { withSettings, type StartingPlan } from '../trials/configured-plan.ts'
 import { ensembleTrials } from '../trials/ensemble-trials.ts'
 import type { SavedMeasurements } from '../trials/saved-measurements.ts'
-import type { Journal } from '../trials/journal.ts'
+import { SavedRounds, trialsIn } from '../trials/saved-rounds.ts'
 import { isBusy, todaysFigures, todaysTrials } from '../trials/survey.ts'
 import type { CostTest } from '../trials/tests.ts'
 import { CLOSING_MS } from '../trials/trial-budget.ts'
-import {
-  isCutByBudget,
-  readRecord,
-  recordJson,
-  recordsIn,
-  TrialLog,
-  type LoggedTrial,
-  type RunTrial,
-  type TrialRequest,
-} from '../trials/trial-log.ts'
+import { isCutByBudget, type LoggedTrial, type TrialRequest } from '../trials/logged-trial.ts'
+import { TrialLog, type RunTrial } from '../trials/trial-log.ts'
 import { capacityChangeMs, expectedTrialMs, newServersTrialMs, shownCosts, surveyMsOf } from './expected-duration.ts'
 import { candidatesForProduction, isOnlySlow, raceRemedies, surveyLoads, type Surveyor } from './for-production.ts'
 import type { RecommendOptions, RecommendTask } from './recommend-task.ts'
@@ -41,7 +33,7 @@ import type { TrialServers } from '../../../harness/trial/trial-servers.ts'
 export interface StageContext {
   readonly task: RecommendTask
   readonly options: RecommendOptions
-  readonly journal: Pick<Journal, 'append'>
+  readonly saved: SavedMeasurements
   /** The entries of the journal when it was opened. */
   readonly entries: readonly unknown[]
   readonly servers: TrialServers
@@ -179,18 +171,15 @@ export async function runTrialStages(
   }
 }
 
-function openLog(run: RunTrial, { options, journal, entries }: StageContext): TrialLog {
-  const known = recordsIn(entries)
-  let isResuming = known.length > 0
+function openLog(run: RunTrial, { options, saved, entries }: StageContext): TrialLog {
+  let isResuming = trialsIn(entries).length > 0
   return new TrialLog({
-    known,
+    rounds: new SavedRounds(saved),
     run,
     onNewTrial: () => {
       if (isResuming) options.disturbances?.add({ kind: 'resume' }, 'repeated')
       isResuming = false
     },
-    spare: entries.flatMap((entry) => readRecord(entry, 'spare-trial') ?? []),
-    keep: (record) => journal.append(recordJson(record)),
     ...(options.onRecord && { onRecord: options.onRecord }),
   })
 }
@@ -292,12 +281,8 @@ function bestFigure(records: readonly LoggedTrial[], { metric }: Objective): num
 export const STATED: CalibratedLoad = { level: null, tookMs: 0 }
 
 /** The journal keeps the result, unless the budget has ended before it. */
-export async function calibratedLoad(
-  start: RunPlan,
-  saved: SavedMeasurements,
-  context: StageContext,
-): Promise<CalibratedLoad> {
-  const { task, options } = context
+export async function calibratedLoad(start: RunPlan, context: StageContext): Promise<CalibratedLoad> {
+  const { task, options, saved } = context
   const hasServers = checkTrials(start, () => Infinity, context).servers !== undefined
   if (!hasServers) return STATED
   const startMs = performance.now()

@@ -2,7 +2,8 @@
 import type { SettingValues } from '../facts/settings.ts'
 import type { Configuration, ConfigurationSpace } from '../space/configuration-space.ts'
 import { PAIRS_FOR_PROMISING, type TrialBudget } from '../trials/trial-budget.ts'
-import type { LoggedTrial, TrialLog } from '../trials/trial-log.ts'
+import type { LoggedTrial } from '../trials/logged-trial.ts'
+import type { TrialLog } from '../trials/trial-log.ts'
 import { changesFor } from './first-tries.ts'
 import type { SearchModel } from './search-model.ts'
 

@@ -5,7 +5,7 @@ import type { BottleneckCause } from '../../../harness/measure/result/bench-resu
 import { SHORT_FLUSH_DELAY } from '../candidates/known-changes.ts'
 import type { SettingValues } from '../facts/settings.ts'
 import type { ConfigurationSpace } from '../space/configuration-space.ts'
-import type { Cause } from '../trials/trial-log.ts'
+import type { Cause } from '../trials/logged-trial.ts'
 import type { JvmKey } from '../../../plan/model/planned-jvm.ts'
 import { isJvmKey } from '../../../plan/model/jvm-options.ts'
 import { findKnob } from '../../../config/catalogue/catalogue.ts'

@@ -1,7 +1,8 @@
 /** The trials of the search, and the statistical model of the objective that follows from them. */
 import { objectiveValue, type Objective } from '../facts/objective.ts'
 import { changedKeys, type Configuration, type ConfigurationSpace } from '../space/configuration-space.ts'
-import type { LoggedTrial, TrialLog, TrialPurpose } from '../trials/trial-log.ts'
+import type { LoggedTrial, TrialPurpose } from '../trials/logged-trial.ts'
+import type { TrialLog } from '../trials/trial-log.ts'
 import { BayesianSearch, type Observation } from './bayesian-search.ts'
 import type { Prediction } from './gaussian-process.ts'
 import { gapBetween } from './kernel.ts'

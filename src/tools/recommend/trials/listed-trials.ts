@@ -1,6 +1,6 @@
 /** Trials that are only listed, because no advice follows from them. */
 import type { Metrics } from '../../../harness/trial/trial.ts'
-import type { LoggedTrial } from './trial-log.ts'
+import type { LoggedTrial } from './logged-trial.ts'
 import { trialName } from './trial-name.ts'
 
 export interface ListedTrial {

@@ -1,4 +1,4 @@
-/** Measurements beside the trials. The journal keeps each result, so a resumed search does not measure it again. */
+/** The one way to resume: the journal keeps each measurement under a name, so a resumed search does not measure it again. */
 import { ZktuneError } from '../../../base/kernel/errors.ts'
 import type { Journal } from './journal.ts'
 import type { DisturbanceLog } from '../../../harness/measure/machine/disturbance-log.ts'
@@ -8,6 +8,20 @@ export type Measured<T> =
   | { readonly kind: 'measured'; readonly value: T }
   /** The reason, as a clause without a full stop. */
   | { readonly kind: 'not-measured'; readonly why: string; readonly lackedTime?: true }
+
+interface MeasurementEntry {
+  readonly kind: 'measurement'
+  readonly name: string
+  readonly outcome: Measured<unknown>
+}
+
+export function measurementEntry(name: string, outcome: Measured<unknown>): MeasurementEntry {
+  return { kind: 'measurement', name, outcome }
+}
+
+export function measurementsIn(entries: readonly unknown[]): readonly MeasurementEntry[] {
+  return entries.filter((entry): entry is MeasurementEntry => (entry as { kind?: unknown }).kind === 'measurement')
+}
 
 /** The measurements saved in the journal. */
 export class SavedMeasurements {
@@ -19,10 +33,11 @@ export class SavedMeasurements {
   constructor(journal: Pick<Journal, 'append'>, entries: readonly unknown[], disturbances?: DisturbanceLog) {
     this.#disturbances = disturbances
     this.#journal = journal
-    for (const entry of entries) {
-      const { kind, name, outcome } = entry as { kind?: unknown; name?: unknown; outcome?: unknown }
-      if (kind === 'measurement' && typeof name === 'string') this.#known.set(name, outcome)
-    }
+    for (const { name, outcome } of measurementsIn(entries)) this.#known.set(name, outcome)
+  }
+
+  get names(): readonly string[] {
+    return [...this.#known.keys()]
   }
 
   /** The result of an earlier process; null: none. */
@@ -42,7 +57,7 @@ export class SavedMeasurements {
   }
 
   save<T>(name: string, outcome: Measured<T>): Measured<T> {
-    this.#journal.append({ kind: 'measurement', name, outcome })
+    this.#journal.append(measurementEntry(name, outcome))
     this.#known.set(name, outcome)
     return outcome
   }

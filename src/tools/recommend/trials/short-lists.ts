@@ -2,7 +2,7 @@
 import type { CopyCheck } from '../../../plan/workload/load/copy-check.ts'
 import type { RunPlan, Workload } from '../../../plan/model/plan.ts'
 import type { CostTest } from './tests.ts'
-import type { LoggedTrial } from './trial-log.ts'
+import type { LoggedTrial } from './logged-trial.ts'
 
 export interface ShortLists {
   readonly listBytes: number

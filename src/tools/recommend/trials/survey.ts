@@ -7,7 +7,7 @@ import { productionRate } from '../facts/checked-load.ts'
 import { CAPACITY, LATENCY_METRICS, mediansOf } from './latency-metrics.ts'
 import { copiesOf, shortListsOf, type ShortLists } from './short-lists.ts'
 import { METRICS_OF, SPIKES, type CostTest } from './tests.ts'
-import type { LoggedTrial } from './trial-log.ts'
+import type { LoggedTrial } from './logged-trial.ts'
 
 export interface TodaysFigures {
   /** The medians of the trials. The throughput is that at full load, and the latencies are those at the rate of production. */

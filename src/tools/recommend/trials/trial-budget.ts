@@ -1,7 +1,8 @@
 /** How many trials the steps of a tuning can still afford. All counts are in full-length trials. */
 import { median } from 'simple-statistics'
 import type { Budget } from '../facts/budget.ts'
-import { isCutByBudget, type TrialLog } from './trial-log.ts'
+import { isCutByBudget } from './logged-trial.ts'
+import type { TrialLog } from './trial-log.ts'
 
 export interface BudgetInput {
   readonly budget: Budget

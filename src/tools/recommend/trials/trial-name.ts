@@ -1,5 +1,5 @@
 import type { CostTest } from './tests.ts'
-import type { LoggedTrial, TrialPurpose } from './trial-log.ts'
+import type { LoggedTrial, TrialPurpose } from './logged-trial.ts'
 
 const NAMES: Readonly<Record<TrialPurpose, string>> = {
   given: 'first candidate',

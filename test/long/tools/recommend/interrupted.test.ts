@@ -2,6 +2,7 @@ import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { trialsIn } from '../../../../src/tools/recommend/trials/saved-rounds.ts'
 
 import { leftIn, processesIn, Run } from '../../../integration/command-line.ts'
 import { temporaryFolder } from '../../../support/temporary-folder.ts'
@@ -28,9 +29,9 @@ function recommend(...words: string[]): Run {
   return run
 }
 
-function trialsIn(journal: string): readonly { readonly number: number; readonly configuration: object }[] {
+function savedTrials(journal: string): ReturnType<typeof trialsIn> {
   const lines = readFileSync(journal, 'utf8').split('\n').slice(1, -1)
-  return lines.map((line) => JSON.parse(line) as { number: number; configuration: object })
+  return trialsIn(lines.map((line): unknown => JSON.parse(line)))
 }
 
 /** Waits until this process has finished `count` trials. */
@@ -72,7 +73,7 @@ test('recommend continues with the interrupted trial after SIGKILL, and prints t
   first.child.kill('SIGKILL')
   await first.ended
   const journal = join(output, 'journal.ndjson')
-  const before = trialsIn(journal)
+  const before = savedTrials(journal)
   expect(before.length).toBeGreaterThanOrEqual(1)
 
   // Resumes twice from the same journal; both must run the same next trial.
@@ -82,11 +83,11 @@ test('recommend continues with the interrupted trial after SIGKILL, and prints t
   for (let round = 0; round < 2; round++) {
     copyFileSync(copy, journal)
     const resumed = recommend('--resume', output)
-    await ended(resumed, 1)
+    await resumed.until('a further saved trial', () => savedTrials(journal).length > before.length)
     resumed.child.kill('SIGINT')
     expect(await resumed.ended).toBe(130)
     expect(resumed.stderr).toContain(`zktune recommend --resume ${output}`)
-    const after = trialsIn(journal)
+    const after = savedTrials(journal)
     expect(after.slice(0, before.length)).toEqual(before)
     next.push(after[before.length]?.configuration ?? {})
   }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 
-import { readRecord, recordJson } from '../../../../src/tools/recommend/trials/trial-log.ts'
-import type { LoggedTrial } from '../../../../src/tools/recommend/trials/trial-log.ts'
+import { trialsIn } from '../../../../src/tools/recommend/trials/saved-rounds.ts'
+import type { LoggedTrial } from '../../../../src/tools/recommend/trials/logged-trial.ts'
 import { changedKeys } from '../../../../src/tools/recommend/space/configuration-space.ts'
 import { normal } from '../../../../src/tools/recommend/search/coded-space.ts'
 import { outcomeOf, tuned } from '../../../tools/recommend/synthetic.ts'
@@ -179,21 +179,23 @@ describe('a resumed tuning', () => {
       [whole.records.length, 1],
     ] as const) {
       const kept: LoggedTrial[] = []
-      await expect(tuned(text, { trials: 16, kept, dieIn })).rejects.toThrow('killed')
+      const journal: object[] = []
+      await expect(tuned(text, { trials: 16, kept, journal, dieIn })).rejects.toThrow('killed')
       expect(kept).toHaveLength(dieIn - 1)
-      const known = kept.map((record) => readRecord(JSON.parse(JSON.stringify(recordJson(record)))))
       const more: LoggedTrial[] = []
-      const resumed = await tuned(text, { trials: 16, known: known.filter((record) => record !== null), kept: more })
+      const resumed = await tuned(text, { trials: 16, journal, kept: more })
       expect(more).toHaveLength(whole.records.length - dieIn + 1 + repeated)
       expect(resumed).toEqual(whole)
     }
   })
 
-  test('is rejected when the journal belongs to another tuning', async () => {
-    const { records } = await tuned('maxBatchSize=20\n', { trials: 12 })
-    await expect(tuned('maxBatchSize=20\n', { trials: 12, known: records, seed: 2 })).rejects.toThrow(
-      'the journal has a different trial at this position',
-    )
+  test('measures the trials that the journal of another tuning lacks, and then lists only its own', async () => {
+    const journal: object[] = []
+    const kept: LoggedTrial[] = []
+    await tuned('maxBatchSize=20\n', { trials: 12, journal })
+    const { records } = await tuned('maxBatchSize=20\n', { trials: 12, journal, kept, seed: 2 })
+    expect(kept.length).toBeGreaterThan(0)
+    expect(trialsIn(journal)).toEqual(records)
   })
 })
 

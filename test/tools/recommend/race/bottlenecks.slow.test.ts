@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { BOTTLENECK_REMEDIES } from '../../../../src/tools/recommend/candidates/bottleneck-remedies.ts'
 import { KNOWN_CHANGES } from '../../../../src/tools/recommend/candidates/known-changes.ts'
-import type { Cause } from '../../../../src/tools/recommend/trials/trial-log.ts'
+import type { Cause } from '../../../../src/tools/recommend/trials/logged-trial.ts'
 import { screenText } from '../recommended.ts'
 import { raced } from './raced.ts'
 

@@ -21,7 +21,7 @@ export function exactRace(
       startedAt: '',
       tookMs: 1,
     })
-  const log = new TrialLog({ known: [], keep: () => undefined, run: Object.assign(run, servers && { servers }) })
+  const log = new TrialLog({ run: Object.assign(run, servers && { servers }) })
   const objective = parseObjective('throughput')
   const tests = new RaceTests({
     plan: null,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { outlookOf } from '../../../../src/tools/recommend/decision/outlook/outlook.ts'
-import type { TrialRequest } from '../../../../src/tools/recommend/trials/trial-log.ts'
+import type { TrialRequest } from '../../../../src/tools/recommend/trials/logged-trial.ts'
 import { faultsOf } from '../../../cli/schema/published-schema.ts'
 import { ruled, NEXT } from '../../../report/recommend/recommendation-example.ts'
 import { writtenFiles } from '../../../report/recommend/written-files.ts'

@@ -4,7 +4,7 @@ import type { EnsembleFacts } from '../../../../src/tools/recommend/candidates/k
 import { largerHeap } from '../../../../src/tools/recommend/candidates/reviews.ts'
 import { costsIn } from '../../../../src/tools/recommend/race/cost-rule.ts'
 import { isConfirmedGain } from '../../../../src/tools/recommend/race/gain-rule.ts'
-import type { FigureEffect } from '../../../../src/tools/recommend/race/row.ts'
+import type { TestedChange } from '../../../../src/tools/recommend/race/row.ts'
 import { plannedChange } from '../candidates/planned-change.ts'
 import { consentFor } from '../../../../src/advice/judgement/proposal.ts'
 
@@ -22,7 +22,7 @@ test.each([
   [3, true],
 ])('%i pairs with a clear lead confirm a gain: %s', (pairs, isConfirmed) => {
   const effect = { metric: 'all.opsPerSecond', test: 'full', before: 100, after: 200, low: 1.8, high: 2.2 }
-  expect(isConfirmedGain({ ...effect, verdict: 'better', pairs, isSettled: true } as FigureEffect)).toBe(isConfirmed)
+  expect(isConfirmedGain({ ...effect, verdict: 'better', pairs, isSettled: true } as TestedChange)).toBe(isConfirmed)
 })
 
 test.each([

@@ -12,7 +12,7 @@ import { hasConfiguration, type Recommendation } from '../../../../tools/recomme
 import { isMade } from '../../../../tools/recommend/race/cost-rule.ts'
 import { figureText } from '../../../../tools/recommend/race/row-text.ts'
 import { isInServer } from '../../../../tools/recommend/trials/metric-effect.ts'
-import type { LoggedTrial } from '../../../../tools/recommend/trials/trial-log.ts'
+import type { LoggedTrial } from '../../../../tools/recommend/trials/logged-trial.ts'
 import { newEnsemble } from '../../files/new-ensemble.ts'
 import { describedServers } from '../../files/new-servers.ts'
 import type { PublishedHead, PublishedRecommendation, RecommendDocument, RemoteAdvice } from '../published-result.ts'
@@ -166,7 +166,7 @@ function upgradedTrials(saved: SavedTrials, trials: readonly LoggedTrial[]): Rec
     ...(wholeAdvice && { wholeAdvice }),
     ...(choices && { choices: choices.map((each) => ({ ...each, valueSource: sourceOfPrice(each) })) }),
     ...(targetPrices && { targetPrices: targetPrices.map((each) => ({ ...each, valueSource: sourceOfPrice(each) })) }),
-    rows: rows.map((row) => ({ valueSource: sourceOfRow(row), ...row })),
+    rows: rows.map((row) => ({ valueSource: sourceOfRow(restoredRow(row)), ...row })),
     ratePerSecond: saved.race?.ratePerSecond ?? null,
     startFigures: startFiguresOf(saved, trials),
     hasWideSearch: saved.guided === undefined && known?.search !== 'none',

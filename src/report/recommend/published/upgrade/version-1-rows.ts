@@ -22,7 +22,7 @@ import { trialsWith } from '../../../../tools/recommend/race/race-result.ts'
 import {
   estimateOf,
   rowWithoutPairs,
-  type FigureEffect,
+  type TestedChange,
   type RacePair,
   type RaceRow,
   type RowCost,
@@ -30,16 +30,15 @@ import {
 import { SEARCH_OFFER } from '../../../../tools/recommend/search/wide-search.ts'
 import type { Measured } from '../../../../tools/recommend/trials/saved-measurements.ts'
 import { CAPACITY } from '../../../../tools/recommend/trials/latency-metrics.ts'
-import type { MetricEffect } from '../../../../tools/recommend/trials/metric-effect.ts'
+import { restoredChange, type MetricEffect } from '../published-effects.ts'
 import { MEDIANS, type TestName } from '../../../../tools/recommend/trials/tests.ts'
-import { meanOf, type LoggedTrial } from '../../../../tools/recommend/trials/trial-log.ts'
+import { meanOf, type LoggedTrial } from '../../../../tools/recommend/trials/logged-trial.ts'
 import { isWorthwhile } from '../../../../tools/recommend/trials/worth.ts'
 import type { JointTrials, PublishedKnownResult, ReleasedCandidate, ReleasedRow, SavedTrials } from './version-1.ts'
 import type { RatioInterval } from '../speed-verdict.ts'
 import { asking } from '../../../../advice/judgement/proposal.ts'
 import { restoredCandidate } from '../published-proposals.ts'
 
-const VERDICTS = { better: 'better', worse: 'worse', 'no-difference': 'same', inconclusive: 'open' } as const
 const OF_RACE = {
   kept: 'gain',
   offered: 'gain',
@@ -137,7 +136,7 @@ function asChange(gain: RatioInterval, { direction }: Pick<Objective, 'direction
   return direction === 'raise' ? gain : { ...gain, ratio: 1 / gain.ratio, low: 1 / gain.high, high: 1 / gain.low }
 }
 
-function effectOfGain(gain: RatioInterval, result: SavedTrials, trials: readonly LoggedTrial[]): FigureEffect {
+function effectOfGain(gain: RatioInterval, result: SavedTrials, trials: readonly LoggedTrial[]): TestedChange {
   const metric = metricName(result.objective.metric)
   const { ratio, low, high } = asChange(gain, result.objective)
   const before = startFiguresOf(result, trials)[metric] ?? 0
@@ -148,10 +147,11 @@ function effectOfGain(gain: RatioInterval, result: SavedTrials, trials: readonly
     test: 'objective',
     before: before || 1,
     after: (before || 1) * ratio,
+    ratio,
     low,
     high,
     pairs,
-    verdict: VERDICTS[verdictOf(gain)],
+    verdict: verdictOf(gain),
     isSettled: false,
     ...(before === 0 && { isRatioOnly: true }),
   }
@@ -217,13 +217,13 @@ function rowOfRace({ candidates, effects, outcome, failure }: ReleasedRow, resul
   }
 }
 
-function effectOfRace(effect: MetricEffect): FigureEffect {
+function effectOfRace(effect: MetricEffect): TestedChange {
   const other = MEDIANS.includes(effect.metric) ? 'light' : 'objective'
   return withTest(effect, effect.metric === CAPACITY ? 'full' : other)
 }
 
-function withTest({ metric, before, after, pairs, low, high, verdict }: MetricEffect, test: TestName): FigureEffect {
-  return {
+function withTest({ metric, before, after, pairs, low, high, verdict }: MetricEffect, test: TestName): TestedChange {
+  return restoredChange({
     metric,
     before,
     after,
@@ -233,10 +233,10 @@ function withTest({ metric, before, after, pairs, low, high, verdict }: MetricEf
     verdict,
     test: metric === CAPACITY ? 'full' : test,
     isSettled: false,
-  }
+  })
 }
 
-function lossesIn(effects: readonly FigureEffect[]): readonly RowCost[] {
+function lossesIn(effects: readonly TestedChange[]): readonly RowCost[] {
   return effects
     .filter(isConfirmedLoss)
     .map(({ metric, before, after }) => ({ kind: 'loss', figures: { metric, before, after } }))

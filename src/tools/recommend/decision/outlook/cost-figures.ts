@@ -5,7 +5,7 @@ import { estimateOf, isLongerByLog, type RaceRow } from '../../race/row.ts'
 import { METRICS_OF } from '../../trials/tests.ts'
 import { isBeyond, type BeforeAndAfter } from '../../trials/worth.ts'
 import { gainOfAdvice } from '../whole-advice.ts'
-import { predictionOf, unitOf, type Prediction } from './prediction.ts'
+import { EFFECT_WORDS, predictionOf, unitOf, type Prediction } from './prediction.ts'
 import type { Metrics } from '../../../../harness/trial/trial.ts'
 import { rangeIn } from '../../trials/range-metrics.ts'
 import { isClear } from '../../race/gain-rule.ts'
@@ -31,7 +31,7 @@ function verdictOn(estimate: BeforeAndAfter, { pairs, effects }: RaceRow): Predi
   const { metric, before, after } = estimate
   const limit = THRESHOLDS.prices[metric] ?? (unitOf(metric) === 'bytes' ? THRESHOLDS.markedSize : undefined)
   if (isBeyond(estimate, limit) || (after > before && isLongerByLog(metric, pairs))) return 'worse'
-  return effects.find((each) => each.metric === metric)?.verdict ?? 'open'
+  return EFFECT_WORDS[effects.find((each) => each.metric === metric)?.verdict ?? 'inconclusive']
 }
 
 /** @param pairs the trials of the figure */

@@ -20,7 +20,15 @@ import { comparedSettings, OUTSIDE_REQUESTS, testedSettings, wholeAdviceOf } fro
 import { figuresForProduction } from './builtin-figures.ts'
 import { calculatedCosts } from './calculated-costs.ts'
 import { COST_METRICS, costFigures, withRanges } from './cost-figures.ts'
-import { predictionOf, sourcesOfSize, unitOf, untestedFigure, type Outlook, type Prediction } from './prediction.ts'
+import {
+  EFFECT_WORDS,
+  predictionOf,
+  sourcesOfSize,
+  unitOf,
+  untestedFigure,
+  type Outlook,
+  type Prediction,
+} from './prediction.ts'
 import { lacksRepair, raceFigures } from './race-outlook.ts'
 import { speedFigures } from './speed-figures.ts'
 import { isDiskUseKnown } from '../../../../advice/sizing/size-evidence.ts'
@@ -103,12 +111,9 @@ function comparedFigures(recommendation: MeasuredRecommendation): readonly Predi
   return (beforeAfter?.recommended.changes ?? []).flatMap(
     ({ metric, baseline, value, verdict, mark }): Prediction | [] => {
       if (baseline === null || value === null || ![CAPACITY, SPIKES.metric, ...MEDIANS].includes(metric)) return []
-      const effect = ({ better: 'better', worse: 'worse', 'no-difference': 'same', inconclusive: 'open' } as const)[
-        verdict
-      ]
       return {
         ...predictionOf({ metric, before: baseline, after: value }),
-        effect,
+        effect: EFFECT_WORDS[verdict],
         hasInterval: true,
         ...(mark && { mark }),
       }

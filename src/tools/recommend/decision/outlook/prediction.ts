@@ -2,7 +2,7 @@
 import { isCounted, findCost } from '../../../../harness/measure/costs/cost-metrics.ts'
 import { USED_CAPACITY } from '../../../../harness/measure/result/metric.ts'
 import type { CalculatedSize } from '../../../../advice/judgement/sizes/advice.ts'
-import type { MetricEffect } from '../../trials/metric-effect.ts'
+import type { TestedChange } from '../../race/row.ts'
 import type { BeforeAndAfter } from '../../trials/worth.ts'
 import type { ValueSources } from './value-source.ts'
 import type { CostRange } from '../../../../harness/measure/costs/cost-range.ts'
@@ -34,13 +34,16 @@ export interface Prediction {
   readonly isOfBuiltin?: true
 }
 
+/** The `effect` of a prediction for each verdict of paired trials. */
+export const EFFECT_WORDS = { better: 'better', worse: 'worse', 'no-difference': 'same', inconclusive: 'open' } as const
+
 export function unitOf(metric: string): Prediction['unit'] {
   if (metric === USED_CAPACITY) return 'percent'
   return findCost(metric)?.unit ?? (metric.endsWith('opsPerSecond') ? 'per-second' : 'us')
 }
 
 /** For two values that trials have measured. */
-export function predictionOf(both: BeforeAndAfter | MetricEffect): Prediction {
+export function predictionOf(both: BeforeAndAfter | TestedChange): Prediction {
   const { metric, before, after } = both
   const unit = unitOf(metric)
   const effect = after > before === (unit === 'per-second') ? 'better' : 'worse'

@@ -2,7 +2,7 @@
 import { findCost } from '../../../../harness/measure/costs/cost-metrics.ts'
 import { isClear, isConfirmedLoss, isTail, looksBetter, looksWorse } from '../../race/gain-rule.ts'
 import { chainedEffects } from '../../race/race-result.ts'
-import type { FigureEffect } from '../../race/row.ts'
+import type { TestedChange } from '../../race/row.ts'
 import { areGainsKnown } from '../measured-combination.ts'
 import { appliedGains, proposalFor, type MeasuredRecommendation } from '../recommendation.ts'
 import { wholeAdviceOf } from '../whole-advice.ts'
@@ -16,7 +16,7 @@ export function lacksRepair(recommendation: MeasuredRecommendation): boolean {
 }
 
 /** @returns the largest gain first; none if the files have no measured change, or if no trial had their combination */
-function effectsOfFiles(recommendation: MeasuredRecommendation): readonly FigureEffect[] {
+function effectsOfFiles(recommendation: MeasuredRecommendation): readonly TestedChange[] {
   if (!areGainsKnown(recommendation))
     return (
       wholeAdviceOf(recommendation)?.effects.filter(

@@ -8,10 +8,11 @@ import type { MeasuredSigns, TrialSigns } from '../../../experiment/trial-signs.
 import type { Candidate } from '../../candidates/candidate.ts'
 import type { TestedFigure, TestName } from '../../trials/tests.ts'
 import type { TrialBudget } from '../../trials/trial-budget.ts'
-import type { TrialLog, TrialOutcome, TrialPurpose, TrialRequest } from '../../trials/trial-log.ts'
+import type { TrialOutcome, TrialPurpose, TrialRequest } from '../../trials/logged-trial.ts'
+import type { TrialLog } from '../../trials/trial-log.ts'
 import { effectsIn, racePairOf } from '../pair-figures.ts'
 import type { RaceTest } from '../race-tests.ts'
-import type { FigureEffect, RacePair } from '../row.ts'
+import type { TestedChange, RacePair } from '../row.ts'
 import { runPairs } from './trial-pairs.ts'
 
 /** All comparisons of a race share it. */
@@ -41,7 +42,7 @@ const TRIALS_FOR_WARM_UP = 40
 
 export class Comparison {
   pairs: readonly RacePair[] = []
-  effects: readonly FigureEffect[] = []
+  effects: readonly TestedChange[] = []
   /** Why a trial with the change has failed; null: none has. */
   failure: string | null = null
   /** The same without the change, if that has ended a test. */

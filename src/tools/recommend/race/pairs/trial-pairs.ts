@@ -4,7 +4,8 @@ import { costNamed } from '../../../../harness/measure/costs/cost-metrics.ts'
 import { thisMachine } from '../../../../harness/measure/machine/machine-check.ts'
 import { Experiment, type Block } from '../../../experiment/experiment.ts'
 import { runExperiment } from '../../../experiment/run-experiment.ts'
-import type { LoggedTrial, TrialLog, TrialRequest } from '../../trials/trial-log.ts'
+import type { LoggedTrial, TrialRequest } from '../../trials/logged-trial.ts'
+import type { TrialLog } from '../../trials/trial-log.ts'
 
 type Pairs<Side> = Pick<Experiment<Side, LoggedTrial>, 'blocks' | 'conditionsOf'>
 
