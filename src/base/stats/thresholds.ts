@@ -85,9 +85,7 @@ export const THRESHOLDS = {
   worstNoise: { size: 0.1, timeout: 0.15, throughput: 0.45, time: 1.5 },
   /** The recorded noise counts as at least so many further pairs. At twice that noise, about 1 % of the verdicts are then wrong. */
   recordedFreedom: 8,
-  /** The standard deviation of the log ratio between two equal sets of JVMs. They can differ by a steady 6 %. */
-  jvmBias: 0.03,
-  /** The same for two equal ensembles with a large tree that keep running, each with its own heap and files. It is an assumption. */
+  /** The standard deviation of the log ratio between two equal ensembles with a large tree that keep running, each with its own heap and files. It is an assumption. */
   keptServersBias: 0.1,
   /** The same for the latency of kept servers on busy cores, where a little more CPU time lengthens every queue. A steady factor of 2.6 has occurred. */
   busyLatencyBias: 0.5,

@@ -1,8 +1,9 @@
-/** The doubts about two sides that their figures alone do not show. Every caller hands them to the judge in this way. */
+/** The doubts about two sides that their figures alone do not show. */
 import { failingSide, type FailingSide } from './failed-requests.ts'
 import type { LowerBounds, PairedFigure, PairedJudgement } from '../../base/stats/paired-verdict.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { sumOf } from '../../base/kernel/amounts.ts'
+import { RECORDED_NOISE } from './recorded-noise.ts'
 import type { MeasuredSigns } from './trial-signs.ts'
 
 export interface PairConditions {
@@ -69,13 +70,14 @@ export function underConditions(figure: PairedFigure, conditions: PairConditions
   }
 }
 
-/** The error that no recording covers. */
+/** The error that all pairs share, besides that of `kept`. */
 function biasOf({ kind }: PairedFigure, { inOtherJvms, hasKeptServers, kept, hasBusyCores }: PairConditions): number {
   const ofBusyCores = hasBusyCores === true && kind === 'time' ? THRESHOLDS.busyLatencyBias : 0
   if (hasKeptServers === true) return Math.max(ofBusyCores, THRESHOLDS.keptServersBias)
   const keptShare = kept?.share ?? 0
-  // Recorded servers have their own JVMs too.
-  return Math.max(keptShare * ofBusyCores, inOtherJvms && keptShare < 1 ? THRESHOLDS.jvmBias : 0)
+  // The recorded servers have their own JVMs, so the judge adds this error already if all pairs ran on kept servers.
+  const ofJvms = RECORDED_NOISE.apache[kind === 'throughput' ? 'throughput' : 'median'].ofServers
+  return Math.max(keptShare * ofBusyCores, inOtherJvms && keptShare < 1 ? ofJvms : 0)
 }
 
 /** A failed request has no latency, so the figures flatter its side. They get no good verdict, and more pairs would not change that. */
