@@ -68,7 +68,12 @@ export function judgeMetrics(compared: Compared, all: readonly TrialRecord[]): r
       ...(isTable && metric.isSecondary && { weight: THRESHOLDS.secondaryWeight }),
     }))
   })
-  const figures = judgeTogether(cells, minEffect, THRESHOLDS.budgets[isTable ? 'table' : 'pair'])
+  const budget = THRESHOLDS.budgets[isTable ? 'table' : 'pair']
+  // Sides that wait for their turn keep their part of the budget. Otherwise they would take a verdict from a side that has ended.
+  const begun = others.filter(({ label }) =>
+    all.some(({ arm, block, kind }) => arm === label && (block > 0 || kind === 'failed')),
+  )
+  const figures = judgeTogether(cells, minEffect, { ...budget, alpha: (budget.alpha * begun.length) / others.length })
   return others.map((arm, index) => {
     const trials = ownPairs(all, first.label, arm.label)
     return figures

@@ -79,7 +79,7 @@ function isHighPercentile({ name, unit }: ComparedMetric): boolean {
   return unit === 'us' && isOfSpeed(name) && !name.endsWith('.p50')
 }
 
-/** Each trial adds the znodes of its workload to kept servers. */
+/** Each trial adds the znodes of its workload to kept servers. The snapshots of a large tree also triple the recorded noise. */
 function hasFewZnodes({ workload, remote }: RunPlan): boolean {
   return remote === null && workload.keyCount * meanBytes(workload.shape.valueSizes) <= SIZE_LIMITS.keptWorkloadBytes
 }

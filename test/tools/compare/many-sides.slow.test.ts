@@ -12,6 +12,8 @@ import { planComparison } from '../../../src/library/compare/compare-request.ts'
 import type { RunPlan } from '../../../src/plan/model/plan.ts'
 import { compareText } from '../../../src/report/compare/compare-screen.ts'
 import { comparedSides } from '../../../src/report/compare/sides/compared-sides.ts'
+import { judgeMetrics } from '../../../src/tools/compare/compare-judge.ts'
+import { usualMetrics } from '../../../src/tools/compare/compared-metric.ts'
 import { sidesAnswer, sidesHeadline } from '../../../src/report/compare/sides/sides-answer.ts'
 import { sidesPart } from '../../../src/report/compare/sides/sides-part.ts'
 import { terminalText } from '../../../src/report/document/terminal.ts'
@@ -229,6 +231,54 @@ describe('the table', () => {
     }
     expect(withWrites(1.6)).toMatch(/50 % higher peak but may have 60 % slower writes \(not confirmed\).* Keep open/)
     expect(withWrites(1.1)).toMatch(/take tls-client$/)
+  })
+
+  test('does not advise the baseline beside a gain that only its own interval shows', async () => {
+    const { result } = await compared(['open', 'digest-acl', 'tls-client'])
+    const gain = { verdict: 'inconclusive', ratio: 1.39, low: 1.15, high: 1.69 } as const
+    const comparisons = result.comparisons.map((each, at) =>
+      at > 0 ? each : { ...each, figures: each.figures.map((one) => (one.metric === OPS ? { ...one, ...gain } : one)) },
+    )
+    expect(sidesAnswer({ ...result, comparisons }).join('. ')).toMatch(
+      /digest-acl may have 39 % higher peak \(not confirmed\)\. Before you choose, compare digest-acl alone with open$/,
+    )
+  })
+
+  test('confirms no change that the sides of a later turn would take back', async () => {
+    const { result } = await compared(['open', 'open', 'open', 'open', 'open'])
+    const sides = { arms: result.arms, metrics: usualMetrics({ kind: 'closed' }), minEffect: 0.05 }
+    const verdicts = Array.from({ length: 200 }, (_, step) => {
+      const trials = result.trials.map((trial) => {
+        const factor = trial.arm === 'B' ? 1 + step / 400 : 1
+        return { ...trial, metrics: { [OPS]: factor * (trial.metrics[OPS] ?? 0) } }
+      })
+      const early = trials.filter(({ arm }) => arm === 'A' || arm === 'B')
+      return [early, trials].map((own) => judgeMetrics(sides, own)[0]?.[0]?.verdict).join(' ')
+    })
+    expect(verdicts).toContain('better better')
+    expect(verdicts).not.toContain('better inconclusive')
+  })
+
+  test('reports the size that differs most, even if the speed is unclear', async () => {
+    const { result } = await compared(['open', 'digest-acl', 'sasl-client'], { noise: 0.4 })
+    const withSizes = (gibs: readonly number[]) => {
+      const costs = gibs.map((each, at) => ({
+        arm: 'ABC'.charAt(at),
+        problem: null,
+        costs: [
+          {
+            metric: 'disk.writtenPerDay',
+            unit: 'bytes',
+            value: each * 2 ** 30,
+            ratePerSecond: 1,
+            problem: null,
+          } as const,
+        ],
+      }))
+      return sidesAnswer({ ...result, costs }).slice(1)
+    }
+    expect(withSizes([10, 11, 56])).toEqual([expect.stringMatching(/: 56 GiB with sasl-client, instead of 10 GiB$/)])
+    expect(withSizes([10, 11, 9])).toEqual([])
   })
 
   test('says which side opens sessions several times slower', async () => {

@@ -1,6 +1,7 @@
 /** The answer for all sides at once: which gains, which costs most, and which costs nothing. The sentences have no last full stop. */
 import { listed } from '../../../base/kernel/list-text.ts'
-import { changeText, percent, rounded } from '../../../base/text/numbers.ts'
+import { capitalised } from '../../../base/text/clause.ts'
+import { changeText, percent, rounded, sizeText } from '../../../base/text/numbers.ts'
 import {
   metricWords,
   READ_PEAK,
@@ -11,6 +12,7 @@ import {
 import { armName } from '../../../tools/compare/arm-name.ts'
 import { looksWorse } from '../../../tools/compare/compare-length.ts'
 import type { ArmComparison, ComparedFigure, CompareResult } from '../../../tools/compare/compare-result.ts'
+import { isSize } from '../../../tools/compare/compared-metric.ts'
 import { saysNothing } from '../../../tools/experiment/throughput-basis.ts'
 import { baselineName, excludesNoChange, isThrottled, shownFigures } from '../compare-figures.ts'
 import { LARGE_FACTOR, ownComparison } from './compared-sides.ts'
@@ -40,7 +42,7 @@ const PEAKS: Readonly<Record<string, string>> = {
 }
 const REQUESTS: Readonly<Record<string, string>> = { 'write.p50': 'writes', 'read.p50': 'reads', 'all.p50': 'requests' }
 
-/** One sentence on all sides, and one on the choice among them. */
+/** One sentence on all sides, one on a size that differs much, and one on the choice among them. */
 export function sidesAnswer(result: CompareResult): readonly string[] {
   const { better, mixed, doubtful, risky, costly, open, faulty } = sortedSides(result)
   const [dearest, ...cheaper] = costly
@@ -55,7 +57,7 @@ export function sidesAnswer(result: CompareResult): readonly string[] {
     ...openClauses(result, open),
     ...[...Map.groupBy(faulty, ({ fault }) => fault)].map(([fault, sides]) => faultClause(fault ?? '', sides)),
   ]
-  return [`Against ${baselineName(result)}, ${clauses.join('; ')}`, ...choiceSentence(result)]
+  return [`Against ${baselineName(result)}, ${clauses.join('; ')}`, ...sizeSentence(result), ...choiceSentence(result)]
 }
 
 /** For the title of a page. It states only confirmed differences. */
@@ -150,14 +152,14 @@ function effectText(figure: ComparedFigure): string {
 /** A side costs nothing only as far as its intervals show. */
 function openClauses(result: CompareResult, open: readonly Side[]): readonly string[] {
   const bounded = open.filter(({ comparison }) => lossBound(comparison) <= BOUND_MAX)
-  const suspected = open.filter((side) => !bounded.includes(side) && suspectedLosses(side).length > 0)
+  const suspected = open.filter((side) => !bounded.includes(side) && suspectedChanges(side).length > 0)
   const unclear = open.filter((side) => !bounded.includes(side) && !suspected.includes(side))
   const slowSessions = bounded.filter(({ comparison }) => sessionsText(result, comparison) !== null)
   const free = bounded.filter((side) => !slowSessions.includes(side))
   const within = (sides: readonly Side[]): string =>
     `within ${percent(Math.max(0.01, ...sides.map(({ comparison }) => lossBound(comparison))), 'whole')}`
   return [
-    ...suspected.map((side) => `${side.name} ${unconfirmedText(suspectedLosses(side))}`),
+    ...suspected.map((side) => `${side.name} ${unconfirmedText(suspectedChanges(side))}`),
     ...slowSessions.map(
       (side) => `${side.name} is as fast (${within([side])}) but ${sessionsText(result, side.comparison)}`,
     ),
@@ -178,8 +180,17 @@ function suspectedLosses({ comparison }: Side): readonly ComparedFigure[] {
   return apparentLosses(comparison).filter(excludesNoChange)
 }
 
-function unconfirmedText(losses: readonly ComparedFigure[]): string {
-  return `may have ${effectsText(losses, 1)} (not confirmed)`
+/** A loss comes first, so that no side looks better than it may be. */
+function suspectedChanges(side: Side): readonly ComparedFigure[] {
+  const losses = suspectedLosses(side)
+  if (losses.length > 0 || side.risks.length > 0) return losses
+  return shownFigures(side.comparison)
+    .filter((each) => each.isSecondary !== true && !saysNothing(each) && excludesNoChange(each))
+    .toSorted((one, other) => sizeOf(other) - sizeOf(one))
+}
+
+function unconfirmedText(changes: readonly ComparedFigure[]): string {
+  return `may have ${effectsText(changes, 1)} (not confirmed)`
 }
 
 /** The largest change that the intervals of the main metrics allow, as a share. */
@@ -208,6 +219,30 @@ function namesOf(sides: readonly Side[]): string {
   return listed(sides.map(({ name }) => name))
 }
 
+/** A size hardly varies, so one trial of each side shows a large factor. Only the size that differs most gets a sentence. */
+function sizeSentence({ arms, costs = [] }: CompareResult): readonly string[] {
+  const [baseline, ...others] = costs
+  if (baseline === undefined || baseline.arm !== arms[0]?.label) return []
+  const sizes = baseline.costs.flatMap(({ metric, unit, value: before }) => {
+    if (unit !== 'bytes' || !isSize({ name: metric }) || !before) return []
+    const far = others.flatMap(({ arm, costs: own }) => {
+      const value = own.find((each) => each.metric === metric)?.value ?? before
+      const factor = Math.max(value / before, before / value)
+      return factor > LARGE_FACTOR ? { factor, text: `${sizeText(value)} with ${armName(arms, arm)}` } : []
+    })
+    const texts = listed(
+      far.map(({ text }) => text),
+      'and',
+    )
+    const text = `${capitalised(metricWords(metric))}: ${texts}, instead of ${sizeText(before)}`
+    return far.length === 0 ? [] : { factor: Math.max(...far.map(({ factor }) => factor)), text }
+  })
+  return sizes
+    .toSorted((one, other) => other.factor - one.factor)
+    .slice(0, 1)
+    .map(({ text }) => text)
+}
+
 /** Empty if the trials have settled too little for a choice. */
 function choiceSentence(result: CompareResult): readonly string[] {
   const {
@@ -216,8 +251,14 @@ function choiceSentence(result: CompareResult): readonly string[] {
     mixed,
     doubtful,
     risky,
+    open,
   } = sortedSides(result)
   if (best !== undefined) return [`For speed, take ${best.name}`]
+  const promising = open.find(
+    (side) => lossBound(side.comparison) > BOUND_MAX && suspectedChanges(side).some((each) => !looksWorse(each)),
+  )
+  if (promising !== undefined)
+    return [`Before you choose, compare ${promising.name} alone with ${baselineName(result)}`]
   if ([costly, mixed, doubtful, risky].flat().length === 0 || result.partial) return []
   return [`Keep ${baselineName(result)}, unless you need what another side buys`]
 }
