@@ -75,9 +75,9 @@ function biasOf({ kind }: PairedFigure, { inOtherJvms, hasKeptServers, kept, has
   const ofBusyCores = hasBusyCores === true && kind === 'time' ? THRESHOLDS.busyLatencyBias : 0
   if (hasKeptServers === true) return Math.max(ofBusyCores, THRESHOLDS.keptServersBias)
   const keptShare = kept?.share ?? 0
-  // The recorded servers have their own JVMs, so the judge adds this error already if all pairs ran on kept servers.
+  // The recorded servers have their own JVMs, so the judge adds a part of this error already for the pairs on kept servers.
   const ofJvms = RECORDED_NOISE.apache[kind === 'throughput' ? 'throughput' : 'median'].ofServers
-  return Math.max(keptShare * ofBusyCores, inOtherJvms && keptShare < 1 ? ofJvms : 0)
+  return Math.max(keptShare * ofBusyCores, inOtherJvms ? ofJvms * Math.sqrt(1 - keptShare ** 2) : 0)
 }
 
 /** A failed request has no latency, so the figures flatter its side. They get no good verdict, and more pairs would not change that. */
