@@ -153,3 +153,9 @@ function usualValue(metric: string, { load }: RunPlan): number {
   if (metricKind(metric) !== 'throughput') return 1_000
   return load.kind === 'open' ? load.ratePerSecond : 30_000
 }
+
+export async function meanWrong(scenarios: readonly Scenario[], runs: number): Promise<number> {
+  let wrong = 0
+  for (const scenario of scenarios) wrong += (await simulate(scenario, runs)).wrong
+  return wrong / scenarios.length
+}

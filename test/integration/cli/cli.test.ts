@@ -17,6 +17,9 @@ interface Ready {
   readonly servers: readonly { id: number; pid: number; role: string; clientPort: number; config: string }[]
 }
 
+/** A stated load needs no calibration. */
+const LONG_BENCH = 'bench --in-flight 16 --duration 60s --warmup 100ms'
+
 let folder: string
 const runs: Run[] = []
 
@@ -84,7 +87,7 @@ describe('zktune bench', () => {
   })
 
   test('prints partial results and exits with 130 when interrupted during a measurement', async () => {
-    const run = zktune('bench --duration 60s --warmup 100ms')
+    const run = zktune(LONG_BENCH)
     await run.until('measuring', () => run.stderr.includes('full load'))
     run.child.kill('SIGINT')
     expect(await run.ended).toBe(130)
@@ -105,7 +108,7 @@ describe('zktune bench', () => {
   })
 
   test('exits at once after a second signal, and still removes its processes and folders', async () => {
-    const run = zktune('bench --duration 60s --warmup 100ms')
+    const run = zktune(LONG_BENCH)
     await run.until('measuring', () => run.stderr.includes('full load'))
     run.child.kill('SIGINT')
     run.child.kill('SIGTERM')
@@ -115,7 +118,7 @@ describe('zktune bench', () => {
   })
 
   test('leaves no process, port or folder after SIGKILL', async () => {
-    const run = zktune('bench --duration 60s --warmup 100ms')
+    const run = zktune(LONG_BENCH)
     await run.until('measuring', () => run.stderr.includes('full load'))
     run.child.kill('SIGKILL')
     await run.ended

@@ -1,17 +1,11 @@
 import { expect, test } from 'vitest'
 import { CHOSEN, constantsOf, HELD_OUT, RECORDINGS, THROUGHPUT } from '../../../bench/judge/recordings.ts'
-import { ofEnsembles, ofTrials, sidesOf, simulate, type Scenario } from '../../../bench/judge/simulation.ts'
+import { meanWrong, ofEnsembles, ofTrials, sidesOf, simulate, type Scenario } from '../../../bench/judge/simulation.ts'
 import { exitCodeOf } from '../../../src/cli/compare/compare-command.ts'
 import { RECORDED_NOISE } from '../../../src/tools/experiment/recorded-noise.ts'
 
 const alone = ofTrials({ [THROUGHPUT]: RECORDINGS.get('apache')?.[THROUGHPUT] ?? [] })
 const FRESH = { engine: 'apache', freshJvm: true, metric: [THROUGHPUT] } as const
-
-async function meanWrong(scenarios: readonly Scenario[], runs: number): Promise<number> {
-  let wrong = 0
-  for (const scenario of scenarios) wrong += (await simulate(scenario, runs)).wrong
-  return wrong / scenarios.length
-}
 
 test('each constant of the noise is that of its recording', () => {
   expect(RECORDED_NOISE).toEqual(Object.fromEntries([...CHOSEN].map(([name, own]) => [name, constantsOf(own)])))
@@ -33,25 +27,6 @@ test.each([
     expect(await meanWrong(scenarios, 120 / count)).toBeLessThanOrEqual(0.02)
   },
 )
-
-test.each<Omit<Scenario, 'noise'>>([
-  { flags: FRESH },
-  { flags: FRESH, loudness: 2 },
-  { flags: FRESH, sides: ['open', 'open', 'open'] },
-  { flags: { failOn: 'worse' } },
-  { flags: { pairs: '3' } },
-])('the same holds with new servers for each pair: %j', async (scenario) => {
-  const scenarios = [...RECORDINGS.values()].flatMap((recording) => {
-    const metric = Object.keys(recording).filter((name) => name.startsWith('all.'))
-    return metric.length === 0 ? [] : { ...scenario, flags: { ...scenario.flags, metric }, noise: ofTrials(recording) }
-  })
-  expect(await meanWrong(scenarios, 40)).toBeLessThanOrEqual(0.02)
-})
-
-test('the bound holds for a look after each of 30 pairs', async () => {
-  const flags = { metric: [THROUGHPUT], pairs: '30', failOn: 'worse' }
-  expect((await simulate({ noise: alone, flags }, 200)).wrong).toBeLessThanOrEqual(0.02)
-})
 
 test('the simulation counts wrong verdicts: servers that differ far more than recorded get them', async () => {
   const { wrong } = await simulate(

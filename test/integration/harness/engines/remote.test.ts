@@ -73,7 +73,9 @@ describe('a running ensemble as the engine', { timeout: 60_000 }, () => {
   })
 
   test('can be inspected without a session', async () => {
+    // Each of them watches the counters for 20 s.
     const run = new Run(['inspect', '--connect', ensemble.hosts, '--json'], folder)
+    const text = new Run(['inspect', '--connect', ensemble.hosts], folder)
     expect(await run.ended, run.stderr).toBe(0)
     const inspection = JSON.parse(run.stdout) as Inspection
     expect(inspection).toMatchObject({
@@ -83,7 +85,6 @@ describe('a running ensemble as the engine', { timeout: 60_000 }, () => {
     })
     expect(inspection.settings.find(({ key }) => key === 'tickTime')).toMatchObject({ value: '2000', origin: 'given' })
     expect(inspection.findings.map(({ rule }) => rule)).toContain('log-dir-shared')
-    const text = new Run(['inspect', '--connect', ensemble.hosts], folder)
     expect(await text.ended).toBe(0)
     expect(Math.max(...text.stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
   })

@@ -88,17 +88,18 @@ describe('a local ensemble', { timeout: 60_000 }, () => {
     expect((await ensemble.servers()).map(({ role }) => role)).toEqual(['leader', 'follower'])
   })
 
-  test('starts again when only a minority was late', async () => {
-    await using ensemble = await boot('late-once:2', 3, { readyTimeoutMs: 20_000 })
+  test.concurrent('starts again when only a minority was late', async () => {
+    await using ensemble = await boot('late-once:2', 3, { readyTimeoutMs: 20_000, dataParent: temporaryFolder('late') })
     expect((await ensemble.servers()).map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
   })
 
-  test('names the missing servers when the startup times out', async () => {
-    await expect(boot('never-serves:2', 2, { readyTimeoutMs: 20_000 })).rejects.toMatchObject({
+  test.concurrent('names the missing servers when the startup times out', async () => {
+    const dataParent = temporaryFolder('missing')
+    await expect(boot('never-serves:2', 2, { readyTimeoutMs: 20_000, dataParent })).rejects.toMatchObject({
       code: 'Timeout',
       where: 'server 2',
     })
-    expect(readdirSync(scratch)).toEqual([])
+    expect(readdirSync(dataParent)).toEqual([])
   })
 
   test('can be interrupted during startup', async () => {

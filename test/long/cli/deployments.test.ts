@@ -9,7 +9,7 @@ import { startPlannedEnsemble } from '../../../src/harness/ensemble/start-ensemb
 import type { BenchResult } from '../../../src/harness/measure/result/bench-result.ts'
 import { WarmJvms } from '../../../src/harness/trial/warm-jvms.ts'
 import { zktune } from '../../cli/zktune.ts'
-import { Run } from '../command-line.ts'
+import { Run } from '../../integration/command-line.ts'
 import { written, ZOO_CFG } from '../../files/folder.ts'
 import { homeOf } from '../../releases/releases.ts'
 import { has } from '../../support/machine.ts'

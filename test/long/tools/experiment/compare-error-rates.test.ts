@@ -1,7 +1,14 @@
 /** The long test of the same name has more runs, and the other callers of the experiment. */
 import { expect, test } from 'vitest'
-import { Prng } from '../../../src/base/kernel/prng.ts'
-import { comparison, differs, expectSound, keptComparison, reusingComparison, tally } from './noisy-comparisons.ts'
+import { Prng } from '../../../../src/base/kernel/prng.ts'
+import {
+  comparison,
+  differs,
+  expectSound,
+  keptComparison,
+  reusingComparison,
+  tally,
+} from '../../../tools/experiment/noisy-comparisons.ts'
 
 test.each([
   ['decided', 0.12, 0],
