@@ -32,7 +32,7 @@ import {
 } from '../../tools/recommend/decision/proposal.ts'
 import { isFurtherLine, type ChangedLine } from '../../tools/recommend/facts/changed-line.ts'
 import { isConfirmedLoss, isTail } from '../../tools/recommend/race/gain-rule.ts'
-import { figureText, measuredCosts, ratioText, rowCostText } from '../../tools/recommend/race/row-text.ts'
+import { figureText, measuredCosts, ratioText, rowCostText } from './row-text.ts'
 import { gainIn, type RaceRow } from '../../tools/recommend/race/row.ts'
 import { CAPACITY } from '../../tools/recommend/trials/latency-metrics.ts'
 import { valueText } from '../../tools/recommend/trials/metric-effect.ts'

@@ -11,7 +11,7 @@ import {
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { messageSentence, titleOf } from '../../../advice/judgement/problem.ts'
 import { isTail } from '../../../tools/recommend/race/gain-rule.ts'
-import { figureText, ratioText } from '../../../tools/recommend/race/row-text.ts'
+import { figureText, ratioText } from '../row-text.ts'
 import { gainIn, type TestedChange, type RaceRow } from '../../../tools/recommend/race/row.ts'
 import { apacheNote } from '../../../tools/recommend/space/search-space.ts'
 import { isInServer } from '../../../tools/recommend/trials/metric-effect.ts'

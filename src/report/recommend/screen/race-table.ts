@@ -11,8 +11,8 @@ import {
   type MeasuredRecommendation,
 } from '../../../tools/recommend/decision/recommendation.ts'
 import { isClear, isConfirmedGain, isConfirmedLoss, isSame } from '../../../tools/recommend/race/gain-rule.ts'
-import { ratioText, whyUnmeasured } from '../../../tools/recommend/race/row-text.ts'
-import type { TestedChange, RaceRow } from '../../../tools/recommend/race/row.ts'
+import { ratioText } from '../row-text.ts'
+import { whyUnmeasured, type RaceRow, type TestedChange } from '../../../tools/recommend/race/row.ts'
 import { CAPACITY } from '../../../tools/recommend/trials/latency-metrics.ts'
 import type { BeforeAndAfter } from '../../../tools/recommend/trials/worth.ts'
 import { paragraph, right, table, type Document } from '../../document/document.ts'

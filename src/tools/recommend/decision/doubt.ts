@@ -1,7 +1,6 @@
 /** The measurements that bear on a proposal, and the gravest reason among them to ask the user. */
 import { isSerious } from '../race/cost-rule.ts'
-import { whyUnmeasured } from '../race/row-text.ts'
-import type { RaceRow, RowCost } from '../race/row.ts'
+import { whyUnmeasured, type RaceRow, type RowCost } from '../race/row.ts'
 
 /** Each `why` is a clause. */
 export type ProposalEvidence =

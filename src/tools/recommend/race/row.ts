@@ -127,3 +127,8 @@ export function isLongerByLog(metric: string, pairs: readonly RacePair[]): boole
   const addedMs = pairs.flatMap(({ addedByLogMs }) => addedByLogMs?.[metric] ?? [])
   return addedMs.length > 0 && mean(addedMs) >= THRESHOLDS.markedReplayMs
 }
+
+/** A clause; empty for a row with figures. */
+export function whyUnmeasured({ outcome, why = '' }: RaceRow): string {
+  return outcome === 'failed' ? `a trial with it failed (${why})` : why
+}

@@ -10,7 +10,7 @@ import { sourceOfPrice, sourceOfRow } from '../../../../tools/recommend/decision
 import { awaitingConsent } from '../../../../tools/recommend/decision/proposal.ts'
 import { hasConfiguration, type Recommendation } from '../../../../tools/recommend/decision/recommendation.ts'
 import { isMade } from '../../../../tools/recommend/race/cost-rule.ts'
-import { figureText } from '../../../../tools/recommend/race/row-text.ts'
+import { figureText } from '../../row-text.ts'
 import { isInServer } from '../../../../tools/recommend/trials/metric-effect.ts'
 import type { LoggedTrial } from '../../../../tools/recommend/trials/logged-trial.ts'
 import { newEnsemble } from '../../files/new-ensemble.ts'

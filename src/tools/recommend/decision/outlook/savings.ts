@@ -1,8 +1,7 @@
 /** The figures of the proposals for slow requests. */
-import { whyUnmeasured } from '../../race/row-text.ts'
 import { ownRowOf, type DecidedProposal, type Saving } from '../proposal.ts'
 import { makersOf, type Recommendation } from '../recommendation.ts'
-import type { RaceRow } from '../../race/row.ts'
+import { whyUnmeasured, type RaceRow } from '../../race/row.ts'
 
 export function withSavings(recommendation: Recommendation): Recommendation {
   const proposals = recommendation.proposals.map((proposal) => {

@@ -1,12 +1,12 @@
 /** The figures and the costs of a row in words. */
-import { listed } from '../../../base/kernel/list-text.ts'
-import { changeRange, changeText, isTooWide, rateText } from '../../../base/text/numbers.ts'
-import { metricWords } from '../../../harness/measure/result/metric.ts'
-import { staleAnswersText } from '../../experiment/stale-text.ts'
-import { CAPACITY } from '../trials/latency-metrics.ts'
-import { hasStableRatio, isSteady } from '../trials/metric-effect.ts'
-import { figuresText } from '../trials/worth.ts'
-import type { TestedChange, RaceRow, RowCost } from './row.ts'
+import { listed } from '../../base/kernel/list-text.ts'
+import { changeRange, changeText, isTooWide, rateText } from '../../base/text/numbers.ts'
+import { metricWords } from '../../harness/measure/result/metric.ts'
+import { staleAnswersText } from '../../tools/experiment/stale-text.ts'
+import { CAPACITY } from '../../tools/recommend/trials/latency-metrics.ts'
+import { hasStableRatio, isSteady } from '../../tools/recommend/trials/metric-effect.ts'
+import { figuresText } from '../../tools/recommend/trials/worth.ts'
+import type { TestedChange, RaceRow, RowCost } from '../../tools/recommend/race/row.ts'
 
 /** `write p50 2.8 instead of 16 ms at 200 ops/s (-82 %, 95 % interval -85 % to -79 %)` */
 export function figureText(effect: TestedChange, ratePerSecond: number | null): string {
@@ -52,9 +52,4 @@ export function rowCostText(cost: RowCost): string {
     case 'no-time':
       return 'the budget ended before all costs were measured'
   }
-}
-
-/** A clause; empty for a row with figures. */
-export function whyUnmeasured({ outcome, why = '' }: RaceRow): string {
-  return outcome === 'failed' ? `a trial with it failed (${why})` : why
 }
