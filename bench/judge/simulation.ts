@@ -5,6 +5,7 @@ import type { TrialServers } from '../../src/harness/trial/trial-servers.ts'
 import type { CompareFlags } from '../../src/library/call/options.ts'
 import { planComparison } from '../../src/library/compare/compare-request.ts'
 import type { RunPlan } from '../../src/plan/model/plan.ts'
+import type { CompareLength } from '../../src/tools/compare/compare-length.ts'
 import type { CompareResult } from '../../src/tools/compare/compare-result.ts'
 import { runCompare } from '../../src/tools/compare/run-compare.ts'
 import { trialOf } from '../../test/tools/compare/simulated-machine.ts'
@@ -22,6 +23,8 @@ export interface Scenario {
   /** Default: two times `small-cluster`. */
   readonly sides?: readonly string[]
   readonly flags?: CompareFlags
+  /** Default: that of the flags. */
+  readonly length?: CompareLength
   /** The true ratios of the second side. Default 1. */
   readonly effects?: Readonly<Record<string, number>>
   /** Scales the logarithms of the noise, for a quieter or a busier machine. Default 1. */
@@ -91,6 +94,7 @@ export function ofTrials(recording: TrialRecording): Noise {
 export async function simulate(scenario: Scenario, runs: number): Promise<Tally> {
   const { sides = ['small-cluster', 'small-cluster'], flags = {}, effects = {} } = scenario
   const { request } = await planComparison(sides, { seed: '1', ...flags }, CALLER, [])
+  const { length = request.length } = scenario
   const prng = new Prng(1)
   const results: CompareResult[] = []
   // The seed decides the order of the sides in each pair.
@@ -101,7 +105,7 @@ export async function simulate(scenario: Scenario, runs: number): Promise<Tally>
     const arms = seeded[results.length % ORDERS] ?? []
     const servers = replayingServers(request.servers ?? 'new', scenario, prng)
     // The pairs need no trials of the costs after them.
-    results.push(await runCompare({ ...request, arms, settingMetrics: [] }, { servers, machine: MACHINE }))
+    results.push(await runCompare({ ...request, arms, length, settingMetrics: [] }, { servers, machine: MACHINE }))
   }
   const differences = ({ comparisons }: CompareResult, index: number): readonly string[] =>
     (comparisons[index]?.figures ?? []).flatMap(({ metric, verdict }) =>

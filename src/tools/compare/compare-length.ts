@@ -12,7 +12,13 @@ import type { ComparedMetric } from './compared-metric.ts'
  * - `conclusive`: until every metric is settled or the time is over
  */
 export type CompareLength =
-  | { readonly kind: 'pairs' | 'decided' | 'gate'; readonly pairs: number; readonly maxTimeMs?: number }
+  | {
+      readonly kind: 'pairs' | 'decided' | 'gate'
+      readonly pairs: number
+      /** For `decided`: beyond so many pairs, only a visible difference in the main metric goes on to its verdict. Default: `pairs`. */
+      readonly briefPairs?: number
+      readonly maxTimeMs?: number
+    }
   | { readonly kind: 'conclusive'; readonly maxTimeMs: number }
 
 type JudgedMetric = PairedJudgement & Pick<ComparedMetric, 'isHigherBetter' | 'isSecondary'>
@@ -67,6 +73,12 @@ export function wantsPair(
       const differs = settled.includes('better') || settled.includes('worse')
       const unconfirmed = leaning.filter(({ verdict }) => verdict === 'inconclusive')
       const hasAnswer = metrics.some(({ verdict }) => verdict === 'better' || verdict === 'worse')
+      const { briefPairs = length.pairs } = length
+      // A verdict at every further look would add to the wrong ones.
+      if (pairs >= briefPairs)
+        return (pairs === briefPairs ? unconfirmed : leaning).some(
+          (metric) => metric === metrics[0] && isVisible(metric),
+        )
       if (isOneOfMany && isEarly && !hasAnswer && leaning.some(isStriking)) return true
       if (isOneOfMany) return (isEarly || !hasAnswer) && (differs ? unconfirmed : leaning).some(isVisible)
       if (!differs) return (isEarly ? main : leaning).length > 0

@@ -1,8 +1,10 @@
+import { mean } from 'simple-statistics'
 import { expect, test } from 'vitest'
 import { CHOSEN, constantsOf, HELD_OUT, RECORDINGS, THROUGHPUT } from '../../../bench/judge/recordings.ts'
 import { meanWrong, ofEnsembles, ofTrials, sidesOf, simulate, type Scenario } from '../../../bench/judge/simulation.ts'
 import { exitCodeOf } from '../../../src/cli/compare/compare-command.ts'
 import { RECORDED_NOISE } from '../../../src/tools/experiment/recorded-noise.ts'
+import { GAIN_LENGTH } from '../../../src/tools/recommend/design/measure-gain.ts'
 
 const alone = ofTrials({ [THROUGHPUT]: RECORDINGS.get('apache')?.[THROUGHPUT] ?? [] })
 const FRESH = { engine: 'apache', freshJvm: true, metric: [THROUGHPUT] } as const
@@ -27,6 +29,16 @@ test.each([
     expect(await meanWrong(scenarios, 120 / count)).toBeLessThanOrEqual(0.02)
   },
 )
+
+test('at twice the noise, recommend confirms most gains of 70 %, and at most 2 of 100 that do not exist', async () => {
+  const scenarios = [...CHOSEN.values(), ...HELD_OUT.values()]
+    .filter(({ sides }) => new Set(sides).size === 1)
+    .map((own) => ({ ...sidesOf(own, 2), noise: ofEnsembles(own), loudness: 2, length: GAIN_LENGTH }))
+  expect(await meanWrong(scenarios, 50)).toBeLessThanOrEqual(0.02)
+  const found: number[] = []
+  for (const each of scenarios) found.push((await simulate({ ...each, effects: { [THROUGHPUT]: 1.7 } }, 25)).found)
+  expect(mean(found)).toBeGreaterThan(0.85)
+})
 
 test('the simulation counts wrong verdicts: servers that differ far more than recorded get them', async () => {
   const { wrong } = await simulate(

@@ -2,6 +2,7 @@
 import { assert } from '../../../base/kernel/assert.ts'
 import { THRESHOLDS } from '../../../base/stats/thresholds.ts'
 import type { RunPlan } from '../../../plan/model/plan.ts'
+import type { CompareLength } from '../../compare/compare-length.ts'
 import { withSettings } from '../trials/configured-plan.ts'
 import { plannedDesign, type BeforeAfter } from './design.ts'
 import { pairedDesigns, pairedDesignsMs, type DesignContext } from './paired-designs.ts'
@@ -19,8 +20,10 @@ interface GainTask extends Pick<BeforeAfter, 'settings' | 'askedRatePerSecond'> 
   readonly keepsRecommended: boolean
 }
 
-/** A gain that so many pairs leave open is too small for a headline. Each pair with a snapshot cycle takes a minute. */
-const PAIRS = { most: 4, withCycle: THRESHOLDS.pairs.verdict }
+/** A gain that four pairs do not even show is too small for a headline. */
+export const GAIN_LENGTH: CompareLength = { kind: 'decided', pairs: THRESHOLDS.pairs.table, briefPairs: 4 }
+/** Each pair with a snapshot cycle takes a minute. */
+const CYCLE_LENGTH: CompareLength = { kind: 'pairs', pairs: THRESHOLDS.pairs.verdict }
 
 export function expectedGainMs(plan: RunPlan, hasCycle: boolean): number {
   return pairedDesignsMs(plan, THRESHOLDS.pairs.verdict, hasCycle)
@@ -34,16 +37,13 @@ export async function measureGain(task: GainTask, limitMs: number, context: Desi
     { ...plannedDesign(plan, 'settings'), name: startName },
     { ...plannedDesign(withSettings(plan, settings), 'nothing'), name: 'recommended' },
   ]
-  const length = hasCycle
-    ? ({ kind: 'pairs', pairs: PAIRS.withCycle } as const)
-    : ({ kind: 'decided', pairs: PAIRS.most } as const)
   const { designs, ratePerSecond, commitUs, pairs, trials } = await pairedDesigns(
     {
       sides,
       hasPeak: true,
       hasCycle,
       ratePerSecond: askedRatePerSecond,
-      length,
+      length: hasCycle ? CYCLE_LENGTH : GAIN_LENGTH,
       limitMs,
       keepsRecommended,
       staysOnFirstServers: false,
