@@ -1,8 +1,7 @@
 /**
- * The rounds of trials among the saved measurements. The name of a round tells its requests, and how often the search has asked for them:
- * `round 3f2a9c 2`. A search with another budget asks in another order, and finds the rounds of the earlier one as `spare 3f2a9c 2`.
+ * The rounds of trials among the saved measurements. `round 2 REQUESTS` is the second round with these requests. A search with another
+ * budget asks in another order, and finds the rounds of the earlier one as `spare 2 REQUESTS`.
  */
-import { hash } from 'node:crypto'
 import { isCutByBudget, setupKeyOf, type LoggedTrial, type TrialRequest } from './logged-trial.ts'
 import { measurementEntry, measurementsIn, type SavedMeasurements } from './saved-measurements.ts'
 
@@ -10,11 +9,10 @@ type SavedTrial = Omit<LoggedTrial, 'configuration'> & { readonly configuration:
 
 const ROUND = 'round '
 const SPARE = 'spare '
-const HASH_DIGITS = 16
 
 export class SavedRounds {
   readonly #saved: SavedMeasurements
-  /** By the hash of the requests. */
+  /** By the requests of a round. */
   readonly #counts = new Map<string, number>()
   readonly #asked = new Set<string>()
   #hasSaved = false
@@ -26,9 +24,9 @@ export class SavedRounds {
   /** @returns no trials if the journal lacks this round */
   next(requests: readonly TrialRequest[]): { readonly name: string; readonly trials: readonly LoggedTrial[] } {
     const keys = requests.map((request) => `${request.purpose} ${request.fraction} ${setupKeyOf(request)}`)
-    const key = hash('sha256', keys.toSorted().join('\n')).slice(0, HASH_DIGITS)
+    const key = keys.toSorted().join(' ')
     const count = (this.#counts.get(key) ?? 0) + 1
-    const name = `${key} ${count}`
+    const name = `${count} ${key}`
     this.#counts.set(key, count)
     this.#asked.add(name)
     return { name, trials: this.#find(ROUND + name) ?? this.#find(SPARE + name) ?? [] }
