@@ -93,7 +93,9 @@ export function calculatedNeeds({ verdict, limit, ratePerSecond }: LoadAnswer): 
 }
 
 function limitText(limit: SerialLimit, ratePerSecond: number): string {
-  const subject = limit.kind === 'disk' ? 'the disk of the log' : `the thread ${limit.name}`
+  // Linux cuts the name of a thread after 15 characters: `ProcessThread(s`.
+  const subject =
+    limit.kind === 'disk' ? 'the disk of the log' : `the thread ${limit.name.replace(/[^A-Za-z]+[a-z]?$/, '')}`
   const below = limit.ratePerSecond < ratePerSecond ? ', below your rate, so more cores are not enough' : ''
   return `${subject} would be the first limit, at about ${roughCount(limit.ratePerSecond)} ops/s${below}`
 }
