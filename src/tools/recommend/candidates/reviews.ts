@@ -59,7 +59,7 @@ export function higherSnapCount(facts: EnsembleFacts): Values {
 
 export function reviewSnapCount(facts: EnsembleFacts): Review {
   const { today, chosen } = snapCountChoice(facts)
-  if (today.snapCount < defaultNumber('snapCount') && (chosen?.snapCount ?? 0) <= defaultNumber('snapCount'))
+  if (chosen === null && today.snapCount < defaultNumber('snapCount'))
     return { dismissal: 'the default of snapCount saves as much' }
   if (chosen === null) return { dismissal: 'a longer log would take too long to replay, or would not fit the volume' }
   const spikes = spikesWith(facts, chosen.intervalFactor)
