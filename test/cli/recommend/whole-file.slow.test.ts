@@ -305,6 +305,21 @@ describe('a file of the user', () => {
   )
 })
 
+test('a peak that cannot end in time leaves that time to the rehearsal, and a larger budget measures it', async () => {
+  const now = performance.now.bind(performance)
+  const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 16_000 }, steady: true } as const
+  vi.mocked(realTrials.ensembleTrials).mockReturnValue(() => {
+    vi.spyOn(performance, 'now').mockImplementation(() => now() + 380_000)
+    return Promise.resolve({ outcome, startedAt: new Date().toISOString(), tookMs: 1_000 })
+  })
+  const { output, compare } = await answer('examples/zoo.cfg --from examples/production.json --budget 10m')
+  const measured = (): unknown => compare.mock.calls.map(([{ arms }]) => arms[0]?.name)
+  expect(measured()).toEqual([])
+  const { stdout } = await zktune('recommend', '--resume', output, '--budget', '20m')
+  expect(measured()).toEqual(['peak', 'your load'])
+  expect(stdout).toMatch(/your 285 ops\/s/)
+})
+
 test('a resumed run keeps its trials if --accept adds a long comparison before them', async () => {
   const outcome = { kind: 'measured', metrics: { 'all.opsPerSecond': 16_000 }, steady: true } as const
   vi.mocked(realTrials.ensembleTrials).mockReturnValue(() =>

@@ -66,6 +66,16 @@ test('a rate beyond the machine gets a lower bound of its cores, and the first t
   expect(needs({ requestsPerSync: 50 })).toMatch(/disk of the log .* 50,000 ops\/s, below your rate/)
 })
 
+test.each([
+  ['ProcessThread(s', 'ProcessThread'],
+  ['SyncThread:1', 'SyncThread'],
+])('the thread %s is named without its cut end or its number', (name, shown) => {
+  const atPeak = { cost: { ...COST, thread: { name, cpuUs: 5 } }, cause: 'all-cores' } as const
+  expect(calculatedNeeds(loadAnswer({ ...EVIDENCE, ratePerSecond: 100_000, atPeak }))).toContain(
+    `thread ${shown} would`,
+  )
+})
+
 test('the higher cost of small batches counts if it exceeds the headroom', () => {
   expect(measuredCores({ atPeakUs: 20, atRateUs: 70 }, 100_000, 3)).toEqual({ busy: 3, needed: 12 })
 })

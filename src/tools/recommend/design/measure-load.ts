@@ -13,7 +13,7 @@ import { comparedMetric } from '../../compare/compared-metric.ts'
 import { CAPACITY } from '../trials/latency-metrics.ts'
 import { plannedDesign, type BeforeAfter } from './design.ts'
 import { loadAnswer, TRIED_SHARE_MAX, type LoadAnswer, type LoadFigure, type RateTrials } from './load-answer.ts'
-import { pairedDesigns, type DesignContext, type PairedDesigns } from './paired-designs.ts'
+import { pairedDesigns, singleDesignMs, type DesignContext, type PairedDesigns } from './paired-designs.ts'
 import { peakFactsOf, usualCost } from './peak-facts.ts'
 
 interface LoadTask {
@@ -39,6 +39,11 @@ export const EXPECTED_LOAD_MS = (1 + TRIALS) * (TRIAL.leastMs + 1_000)
 /** Only Apache's CPU time says something about the user's servers, and a recording or a gateway keeps its own load. */
 export function canAnswerLoad({ engine, load, workload }: RunPlan): boolean {
   return engine === 'apache' && load.kind !== 'replay' && workload.shape.via === 'sessions'
+}
+
+/** About how long `measureLoad` takes without a comparison that has measured the peak. */
+export function loadWithPeakMs(plan: RunPlan): number {
+  return singleDesignMs(plan, TRIALS) + EXPECTED_LOAD_MS
 }
 
 /** @returns null without a peak @throws ZktuneError Interrupted */

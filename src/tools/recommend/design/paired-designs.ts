@@ -254,6 +254,11 @@ export function pairedDesignsMs(plan: RunPlan, pairs: number, hasCycle: boolean)
   return WARMUP_SHARE * 2 * startMs(plan) + 2 * (1 + pairs) * trialMs
 }
 
+/** The same for the peak of one design. */
+export function singleDesignMs(plan: RunPlan, trials: number): number {
+  return startMs(plan) + (1 + trials) * (TRIAL_OVERHEAD_MS + PAIR_LOAD_MS)
+}
+
 /** The same for an alternative beside the running servers of the recommended design. */
 export function alternativeMs({ plan, differsIn }: PlannedDesign, pairs: number): number {
   const { warmupShare, pairMs } = ALTERNATIVES[differsIn === 'servers' ? 'atRate' : 'withPeak']

@@ -22,7 +22,7 @@ import { withRows } from '../decision/row-proposals.ts'
 import { comparedSettings, currentGain, testedSettings } from '../decision/whole-advice.ts'
 import type { LoadAnswer } from '../design/load-answer.ts'
 import { askedRateOf } from './asked-rate.ts'
-import { measureLoad } from '../design/measure-load.ts'
+import { loadWithPeakMs, measureLoad } from '../design/measure-load.ts'
 import { measureGain } from '../design/measure-gain.ts'
 import type { DesignContext } from '../design/paired-designs.ts'
 import { budgetText, largerBudget, lessTime } from '../facts/budget.ts'
@@ -194,8 +194,12 @@ class RecommendationRun implements Record<StageName, StageWork> {
       userCores: task.facts.cores ?? null,
       keepsRecommended: this.#findings.hasOnlyDesigns,
     }
+    const name = `enough ${settingsText(forSpeed)}`
+    // Half of this measurement gives no answer, and a rehearsal that lacks its time can cost the user a change.
+    const lacksTime = gain?.atPeak === undefined && leftMs() < loadWithPeakMs(load.plan) + this.#marginAfterMs('enough')
+    if (lacksTime && this.#saved.find(name) === null) return
     const measure = (): Promise<LoadAnswer | null> => measureLoad(load, leftMs(), this.#designContext)
-    const outcome = await this.#saved.once(`enough ${settingsText(forSpeed)}`, options.signal, measure)
+    const outcome = await this.#saved.once(name, options.signal, measure)
     this.#loadAnswer = outcome.kind === 'measured' ? outcome.value : null
   }
 
@@ -273,7 +277,7 @@ class RecommendationRun implements Record<StageName, StageWork> {
   async advice(leftMs: () => number): Promise<void> {
     const { task, options, servers } = this.#context
     const { plan } = this.#trials.starting
-    const marginMs = REHEARSAL_OVERRUN * reservedAfterMs('advice', task, this.#findings)
+    const marginMs = this.#marginAfterMs('advice')
     const { advices, results } = await raceAdvice(this.#inputs(), {
       saved: this.#saved,
       run: checkTrials(plan, leftMs, this.#context),
@@ -294,6 +298,11 @@ class RecommendationRun implements Record<StageName, StageWork> {
     await this.#context.servers.renew()
     const isLeftOut = scopeOf(this.#task) === 'short' && leftMs() < rehearsalMsOf(this.#task)
     this.#rehearsalMs = isLeftOut ? 0 : leftMs()
+  }
+
+  /** What optional trials leave to the later stages, beyond their reserve. */
+  #marginAfterMs(name: StageName): number {
+    return REHEARSAL_OVERRUN * reservedAfterMs(name, this.#task, this.#findings)
   }
 
   /** The trials have used the budget when the user comes back to accept an offer, or for the rehearsal that a short run has left out. */
