@@ -2,16 +2,26 @@
 import { parseArgs } from 'node:util'
 
 import { simulatePrices } from './prices.ts'
-import { CHOSEN, constantsOf, HELD_OUT, noiseOf, RECORDINGS, THROUGHPUT, withCorrection } from './recordings.ts'
+import {
+  CHOSEN,
+  constantsOf,
+  HELD_OUT,
+  noiseOf,
+  RECORDINGS,
+  THROUGHPUT,
+  withCorrection,
+  type EnsembleRecording,
+} from './recordings.ts'
 import { ofEnsembles, ofTrials, sidesOf, simulate, type Scenario } from './simulation.ts'
 
 const { values } = parseArgs({ args: process.argv.slice(2), options: { runs: { type: 'string', default: '1000' } } })
 const runs = Number(values.runs)
 const percent = (share: number): string => `${(100 * share).toFixed(1)} %`
+const hasPeak = ([, { flags }]: readonly [string, EnsembleRecording]): boolean => flags.rate === undefined
 
 console.log('The constants, and the noise of the throughput without its correction')
 for (const [name, recording] of CHOSEN) console.log(`  ${name}: ${JSON.stringify(constantsOf(recording))}`)
-for (const [name, { runs: all }] of [...CHOSEN, ...HELD_OUT]) {
+for (const [name, { runs: all }] of [...CHOSEN, ...HELD_OUT].filter(hasPeak)) {
   const [plain, corrected] = [all, all.map(withCorrection)].map((own) => percent(noiseOf(own, [THROUGHPUT]).ofPair))
   console.log(`  ${name}: ${plain} as measured, ${corrected} corrected`)
 }
@@ -41,7 +51,7 @@ for (const [name, recording] of RECORDINGS) {
 }
 
 console.log('Confirmed differences, and their pairs')
-for (const [name, recording] of CHOSEN) {
+for (const [name, recording] of [...CHOSEN].filter(hasPeak)) {
   for (const [metric, ratio] of [
     [THROUGHPUT, 1.5],
     [THROUGHPUT, 0.8],

@@ -12,12 +12,21 @@ import type { EnsembleRecording, RecordedRun } from './recordings.ts'
 
 const times = (count: number, name: string): readonly string[] => Array.from({ length: count }, () => name)
 const APACHE = { engine: 'apache', zookeeperVersion: '3.9.7' }
+const TREE = { tree: '100000x200B' }
+/** Without a snapshot cycle, which takes a minute. */
+const SPEED = { metric: ['throughput', 'p50', 'p99'] }
+const LATENCY = { metric: ['p50', 'p99'] }
 const SHARES = ['small-cluster', ...times(3, 'medium-cluster')]
 
 const COMPARISONS: Readonly<Record<string, readonly [readonly string[], CompareFlags]>> = {
   builtin: [times(4, 'small-cluster'), {}],
   apache: [times(3, 'small-cluster'), APACHE],
   'builtin-shares': [SHARES, {}],
+  'builtin-tree': [times(4, 'small-cluster'), { ...TREE, ...SPEED }],
+  'apache-tree': [times(4, 'small-cluster'), { ...APACHE, ...TREE, ...SPEED }],
+  // About half of the peak on two cores. With the snapshots, that fills them.
+  'builtin-busy': [times(4, 'small-cluster'), { ...TREE, ...LATENCY, rate: '14000' }],
+  'apache-busy': [times(4, 'small-cluster'), { ...APACHE, ...TREE, ...LATENCY, rate: '4000' }],
 }
 
 const [name = '', file = '', runs = '1'] = process.argv.slice(2)

@@ -4,6 +4,7 @@ import { mean, sum } from 'simple-statistics'
 
 import type { RecordedNoise } from '../../src/base/stats/paired-verdict.ts'
 import type { CompareFlags } from '../../src/library/call/options.ts'
+import type { RecordedFigures } from '../../src/tools/experiment/recorded-noise.ts'
 
 /** By metric: for each ensemble, its value in each round. 0 stands for no value. */
 export type RecordedRun = Readonly<Record<string, readonly (readonly number[])[]>>
@@ -71,15 +72,19 @@ export function noiseOf(runs: readonly RecordedRun[], metrics: readonly string[]
   }
 }
 
-/** The values of `RECORDED_NOISE` for one recording. */
-export function constantsOf({ runs }: EnsembleRecording): Record<'throughput' | 'median', RecordedNoise> {
+/** The values of `RECORDED_NOISE` for one recording. A fixed rate gives only the medians, and only a large tree needs the p99. */
+export function constantsOf({ runs, flags }: EnsembleRecording): RecordedFigures {
+  // A few ensembles cannot rule out an error of the size that the mean of their pairs has anyway.
+  // Servers with a tree can run more pairs than the recording has, so both parts count for them.
+  const combined = flags.tree === undefined ? Math.max : Math.hypot
+  const rounds = runs[0]?.[THROUGHPUT]?.[0]?.length ?? 1
   const rounded = ({ ofPair, ofServers }: RecordedNoise): RecordedNoise => ({
     ofPair: Number(ofPair.toFixed(3)),
-    // A few ensembles cannot rule out an error of the size that the mean of their pairs has anyway.
-    ofServers: Number(Math.max(ofServers, ofPair / Math.sqrt(runs[0]?.[THROUGHPUT]?.[0]?.length ?? 1)).toFixed(3)),
+    ofServers: Number(combined(ofServers, ofPair / Math.sqrt(rounds)).toFixed(3)),
   })
   return {
-    throughput: rounded(noiseOf(runs.map(withCorrection), [THROUGHPUT])),
+    ...(flags.rate === undefined && { throughput: rounded(noiseOf(runs.map(withCorrection), [THROUGHPUT])) }),
     median: rounded(noiseOf(runs, MEDIANS)),
+    ...(flags.rate === undefined && flags.tree !== undefined && { tail: rounded(noiseOf(runs, ['all.p99'])) }),
   }
 }

@@ -29,6 +29,8 @@ export interface Scenario {
   readonly effects?: Readonly<Record<string, number>>
   /** Scales the logarithms of the noise, for a quieter or a busier machine. Default 1. */
   readonly loudness?: number
+  /** The latencies have the mark of shared cores. Default false. */
+  readonly hasBusyCores?: boolean
 }
 
 interface Tally {
@@ -66,12 +68,13 @@ export function ofEnsembles({ runs }: EnsembleRecording): Noise {
 
 /** So many sides of the recorded kind. The replay needs no installation of Apache ZooKeeper. */
 export function sidesOf(
-  { sides, flags: { engine } }: EnsembleRecording,
+  { sides, flags: { engine, tree, rate } }: EnsembleRecording,
   count: number,
-): Pick<Scenario, 'sides' | 'flags'> {
+): Pick<Scenario, 'sides' | 'flags' | 'hasBusyCores'> {
   return {
     sides: [sides[0] ?? '', ...Array.from({ length: count - 1 }, () => sides.at(-1) ?? '')],
-    flags: { ...(engine && { engine }) },
+    flags: { ...(engine && { engine }), ...(tree && { tree }), ...(rate && { rate }) },
+    hasBusyCores: rate !== undefined,
   }
 }
 
@@ -93,7 +96,9 @@ export function ofTrials(recording: TrialRecording): Noise {
 
 export async function simulate(scenario: Scenario, runs: number): Promise<Tally> {
   const { sides = ['small-cluster', 'small-cluster'], flags = {}, effects = {} } = scenario
-  const { request } = await planComparison(sides, { seed: '1', ...flags }, CALLER, [])
+  const { request: planned } = await planComparison(sides, { seed: '1', ...flags }, CALLER, [])
+  // The servers with a tree are kept as the recorded ones were, whatever memory this machine has.
+  const request = { ...planned, ...(flags.tree !== undefined && { servers: 'kept' as const }) }
   const { length = request.length } = scenario
   const prng = new Prng(1)
   const results: CompareResult[] = []
@@ -126,7 +131,7 @@ export async function simulate(scenario: Scenario, runs: number): Promise<Tally>
 
 function replayingServers(
   kind: TrialServers['kind'],
-  { noise, effects = {}, loudness = 1 }: Scenario,
+  { noise, effects = {}, loudness = 1, hasBusyCores = false }: Scenario,
   prng: Prng,
 ): TrialServers {
   const start = noise(prng)
@@ -145,7 +150,7 @@ function replayingServers(
         usualValue(metric, plan) * (name === 'B' ? (effects[metric] ?? 1) : 1) * Math.exp(loudness * error),
       ])
     return {
-      ...trialOf(plan, options, {}, prng),
+      ...trialOf(plan, options, { mark: hasBusyCores ? 'shared-cores' : null }, prng),
       metrics: { [THROUGHPUT]: usualValue(THROUGHPUT, plan), ...Object.fromEntries(metrics) },
     }
   }

@@ -85,10 +85,11 @@ export const THRESHOLDS = {
   worstNoise: { size: 0.1, timeout: 0.15, throughput: 0.45, time: 1.5 },
   /** The recorded noise counts as at least so many further pairs. At twice that noise, about 1 % of the verdicts are then wrong. */
   recordedFreedom: 8,
-  /** The standard deviation of the log ratio between two equal ensembles with a large tree that keep running, each with its own heap and files. It is an assumption. */
-  keptServersBias: 0.1,
-  /** The same for the latency of kept servers on busy cores, where a little more CPU time lengthens every queue. A steady factor of 2.6 has occurred. */
-  busyLatencyBias: 0.5,
+  /**
+   * Factors for the recorded error of kept servers. With a large tree, it holds the wrong verdicts below 2 % at twice the noise. On busy
+   * cores, the latencies of equal servers have differed by a steady factor of 2.6.
+   */
+  keptMargins: { tree: 1.25, busy: 2 },
   /** Factors by which `recommend` acts on an effect. */
   factors: {
     /** A smaller loss needs no question, and a smaller gain is worth no more pairs. */

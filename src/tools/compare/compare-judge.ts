@@ -25,7 +25,7 @@ import type { SweepPlan } from './sweep/sweep-result.ts'
 import { hasMixEstimate } from '../../harness/trial/mix-peaks.ts'
 import { missedRateText } from '../../harness/measure/result/missed-rate.ts'
 import { writeShareOf } from '../../plan/model/read-or-write.ts'
-import { RECORDED_NOISE } from '../experiment/recorded-noise.ts'
+import { RECORDED_NOISE, recordedEngineOf } from '../experiment/recorded-noise.ts'
 import { addsDelay } from '../experiment/common-load.ts'
 import { changeOf, judgeTogether, type Pair, type PairedMetric } from '../experiment/paired-change.ts'
 import { warmPairs } from './warm-pairs.ts'
@@ -114,13 +114,15 @@ function pairConditions(
     }))
   const own = pairedTrials(trials, arm.label).filter(({ metrics }) => name in metrics)
   const kept = own.filter(({ hasKeptServers }) => hasKeptServers).length
-  const recording = RECORDED_NOISE[first.plan.engine === 'apache' ? 'apache' : 'builtin']
+  const engine = recordedEngineOf(first.plan)
+  const recording = RECORDED_NOISE[engine]
   const recorded = isRate(unit) ? recording.throughput : recording.median
   // Throttled writes are far noisier than the recorded throughput.
   const isOfOtherMetric = isRate(unit)
     ? bases?.get(arm.label)?.kind === 'cpu-shares' && name !== READ_PEAK && writeShareOf(arm.plan.workload.mix) > 0
     : !name.endsWith('.p50') || isSecondary === true
   return conditionsOf(factsOf(first), factsOf(arm), {
+    engine,
     inOtherJvms: inOtherJvms.includes(arm.label),
     isSerial: first.plan.remote !== null,
     hasKeptServers: servers === 'kept',

@@ -13,6 +13,7 @@ import type { RunPlan } from '../../plan/model/plan.ts'
 import { jvmKindOf } from '../../harness/trial/jvm-sets.ts'
 import type { Trial } from '../../harness/trial/trial.ts'
 import { conditionsOf, type PairConditions } from './pair-conditions.ts'
+import { recordedEngineOf } from './recorded-noise.ts'
 import { PairMethod, type MethodOptions, type VoidReason } from './pair-method.ts'
 import type { MeasuredSigns, TrialSigns } from './trial-signs.ts'
 
@@ -85,6 +86,7 @@ export class Experiment<Side, Result extends TrialResult> {
     const signsOf = (side: Side): readonly MeasuredSigns[] =>
       this.#blocks.flatMap((block) => block.get(side)?.signs ?? []).filter((signs) => signs.kind === 'measured')
     return conditionsOf(signsOf(baseline), signsOf(other), {
+      engine: recordedEngineOf(plans[0] ?? { engine: 'builtin' }),
       inOtherJvms: this.#task.servers === 'warm-jvms' && new Set(plans.map(jvmKindOf)).size > 1,
       isSerial: plans.some(({ remote }) => remote !== null),
       ...(this.#task.servers === 'kept' && { hasKeptServers: true }),

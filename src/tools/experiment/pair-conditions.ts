@@ -3,10 +3,12 @@ import { failingSide, type FailingSide } from './failed-requests.ts'
 import type { LowerBounds, PairedFigure, PairedJudgement } from '../../base/stats/paired-verdict.ts'
 import { THRESHOLDS } from '../../base/stats/thresholds.ts'
 import { sumOf } from '../../base/kernel/amounts.ts'
-import { RECORDED_NOISE } from './recorded-noise.ts'
+import { RECORDED_NOISE, treeNoiseOf, type RecordedEngine } from './recorded-noise.ts'
 import type { MeasuredSigns } from './trial-signs.ts'
 
 export interface PairConditions {
+  /** Whose recordings apply. */
+  readonly engine: RecordedEngine
   /** The sides have kept their own JVMs. Two equal sets can differ for as long as they live. */
   readonly inOtherJvms: boolean
   /** All pairs ran on the same running servers. */
@@ -24,6 +26,7 @@ export interface PairConditions {
 }
 
 export const PLAIN_CONDITIONS: PairConditions = {
+  engine: 'builtin',
   inOtherJvms: false,
   isSerial: false,
   fullGenerators: { baseline: false, other: false },
@@ -36,7 +39,7 @@ type TrialFacts = Pick<MeasuredSigns, 'isGeneratorFull' | 'marks' | 'failedReque
 export function conditionsOf(
   baseline: readonly TrialFacts[],
   other: readonly TrialFacts[],
-  setup: Pick<PairConditions, 'inOtherJvms' | 'isSerial' | 'hasKeptServers' | 'kept'>,
+  setup: Pick<PairConditions, 'engine' | 'inOtherJvms' | 'isSerial' | 'hasKeptServers' | 'kept'>,
 ): PairConditions {
   const isFull = (side: readonly TrialFacts[]): boolean => isUsual(side.map(({ isGeneratorFull }) => isGeneratorFull))
   const isBusy = (side: readonly TrialFacts[]): boolean =>
@@ -57,26 +60,35 @@ export function failingIn(baseline: readonly number[], other: readonly number[])
   return failing === 'baseline' && !isUsual(baseline.map((count) => count > 0)) ? null : failing
 }
 
-export function underConditions(figure: PairedFigure, conditions: PairConditions): PairedFigure {
-  const { isSerial, hasKeptServers = false, kept, fullGenerators } = conditions
+/** @param metric its name, which chooses the recording for servers with a large tree */
+export function underConditions(figure: PairedFigure, conditions: PairConditions, metric = ''): PairedFigure {
+  const { engine, isSerial, hasKeptServers = false, kept, fullGenerators, hasBusyCores = false } = conditions
   const isBounded = figure.kind === 'throughput' && (fullGenerators.baseline || fullGenerators.other)
+  const bounded = { ...figure, ...(isBounded && { lowerBounds: fullGenerators }) }
+  const isQueued = hasBusyCores && figure.kind === 'time'
+  const ofTree = hasKeptServers && !isQueued ? treeNoiseOf(engine, metric) : null
+  if (ofTree !== null) {
+    const recorded = { ...ofTree, ofServers: THRESHOLDS.keptMargins.tree * ofTree.ofServers }
+    return { ...bounded, kept: { share: 1, recorded, isOfOtherMetric: false } }
+  }
   const isOfSpeed = figure.kind === 'throughput' || figure.kind === 'time'
   return {
-    ...figure,
-    bias: isOfSpeed ? biasOf(figure, conditions) : 0,
+    ...bounded,
+    bias: isOfSpeed ? biasOf(figure, conditions, isQueued) : 0,
     ...(isOfSpeed && kept && { kept }),
     isSerial: isSerial || hasKeptServers,
-    ...(isBounded && { lowerBounds: fullGenerators }),
   }
 }
 
-/** The error that all pairs share, besides that of `kept`. */
-function biasOf({ kind }: PairedFigure, { inOtherJvms, hasKeptServers, kept, hasBusyCores }: PairConditions): number {
-  const ofBusyCores = hasBusyCores === true && kind === 'time' ? THRESHOLDS.busyLatencyBias : 0
-  if (hasKeptServers === true) return Math.max(ofBusyCores, THRESHOLDS.keptServersBias)
+/** The error that all pairs share, besides that of `kept`. @param isQueued the figure is a latency on busy cores */
+function biasOf({ kind }: PairedFigure, conditions: PairConditions, isQueued: boolean): number {
+  const { engine, inOtherJvms, hasKeptServers, kept } = conditions
+  const figure = kind === 'throughput' ? 'throughput' : 'median'
+  const ofBusyCores = isQueued ? THRESHOLDS.keptMargins.busy * RECORDED_NOISE[`${engine}-busy`].median.ofServers : 0
+  if (hasKeptServers === true) return Math.max(ofBusyCores, RECORDED_NOISE[`${engine}-tree`][figure].ofServers)
   const keptShare = kept?.share ?? 0
   // The recorded servers have their own JVMs, so the judge adds a part of this error already for the pairs on kept servers.
-  const ofJvms = RECORDED_NOISE.apache[kind === 'throughput' ? 'throughput' : 'median'].ofServers
+  const ofJvms = RECORDED_NOISE.apache[figure].ofServers
   return Math.max(keptShare * ofBusyCores, inOtherJvms ? ofJvms * Math.sqrt(1 - keptShare ** 2) : 0)
 }
 

@@ -41,7 +41,7 @@ export function judgeTogether<Metric extends PairedMetric>(
 ): readonly (Metric & PairedJudgement)[] {
   const figures = metrics.map(({ name, values, isHigherBetter, conditions, weight = 1 }) => {
     const pairs = values.map(([left, right, correction = 1]) => [Math.log(left), Math.log(right * correction)] as const)
-    return underConditions({ pairs, kind: metricKind(name), isHigherBetter, weight }, conditions)
+    return underConditions({ pairs, kind: metricKind(name), isHigherBetter, weight }, conditions, name)
   })
   const judged = judgePairs(figures, minEffect, budget)
   return metrics.map((metric, at) => ({

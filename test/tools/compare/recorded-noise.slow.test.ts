@@ -7,21 +7,25 @@ import { RECORDED_NOISE } from '../../../src/tools/experiment/recorded-noise.ts'
 import { GAIN_LENGTH } from '../../../src/tools/recommend/design/measure-gain.ts'
 
 const alone = ofTrials({ [THROUGHPUT]: RECORDINGS.get('apache')?.[THROUGHPUT] ?? [] })
+const ALL = [...CHOSEN.values(), ...HELD_OUT.values()]
+const BY_TREE = {
+  small: ALL.filter(({ flags }) => flags.tree === undefined),
+  large: ALL.filter(({ flags }) => flags.tree !== undefined),
+}
 const FRESH = { engine: 'apache', freshJvm: true, metric: [THROUGHPUT] } as const
 
 test('each constant of the noise is that of its recording', () => {
   expect(RECORDED_NOISE).toEqual(Object.fromEntries([...CHOSEN].map(([name, own]) => [name, constantsOf(own)])))
 })
 
-test.each([
-  [2, 1],
-  [2, 2],
-  [6, 1],
-  [6, 2],
-])(
-  'at most 2 of 100 comparisons of %i equal sides find a difference, at %i times the recorded noise',
-  async (count, loudness) => {
-    const scenarios = [...CHOSEN.values(), ...HELD_OUT.values()].map((own) => ({
+test.for(
+  (['small', 'large'] as const).flatMap((tree) =>
+    [2, 6].flatMap((count) => [1, 2].map((loudness) => ({ tree, count, loudness }))),
+  ),
+)(
+  'at most 2 of 100 comparisons of $count equal sides with a $tree tree find a difference, at $loudness times the recorded noise',
+  async ({ tree, count, loudness }) => {
+    const scenarios = BY_TREE[tree].map((own) => ({
       ...sidesOf(own, count),
       noise: ofEnsembles(own),
       loudness,
@@ -31,7 +35,7 @@ test.each([
 )
 
 test('at twice the noise, recommend confirms most gains of 70 %, and at most 2 of 100 that do not exist', async () => {
-  const scenarios = [...CHOSEN.values(), ...HELD_OUT.values()]
+  const scenarios = BY_TREE.small
     .filter(({ sides }) => new Set(sides).size === 1)
     .map((own) => ({ ...sidesOf(own, 2), noise: ofEnsembles(own), loudness: 2, length: GAIN_LENGTH }))
   expect(await meanWrong(scenarios, 50)).toBeLessThanOrEqual(0.02)
