@@ -29,7 +29,8 @@ test('steps 5 to 7 of the tutorial recommend a change, rehearse it and find it a
   expect(check).toMatch(/^autopurge\.purgeInterval .*not visible/m)
   up.child.kill('SIGINT')
   expect(await up.ended).toBe(130)
-}, 1_200_000)
+  // On a slow machine, the run with --resume adds more than ten minutes.
+}, 2_100_000)
 
 test('step 4 of the tutorial finds the proposed file worse', async () => {
   const { run } = await beginTutorial()
