@@ -300,7 +300,7 @@ class RecommendationRun implements Record<StageName, StageWork> {
     this.#rehearsalMs = isLeftOut ? 0 : leftMs()
   }
 
-  /** What optional trials leave to the later stages, beyond their reserve. */
+  /** The time that optional trials leave to the later stages, beyond their reserve. */
   #marginAfterMs(name: StageName): number {
     return REHEARSAL_OVERRUN * reservedAfterMs(name, this.#task, this.#findings)
   }
