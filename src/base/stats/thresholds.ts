@@ -86,8 +86,8 @@ export const THRESHOLDS = {
   /** The recorded noise counts as at least so many further pairs. At twice that noise, about 1 % of the verdicts are then wrong. */
   recordedFreedom: 8,
   /**
-   * Factors for the recorded error of kept servers. With a large tree, it holds the wrong verdicts below 2 % at twice the noise. On busy
-   * cores, the latencies of equal servers have differed by a steady factor of 2.6.
+   * Factors for the recorded error of kept servers. With the first, at most 2 % of equal files with a large tree get a verdict at twice the
+   * noise. The second is for busy cores, where the latencies of equal servers have differed by a steady factor of 2.6.
    */
   keptMargins: { tree: 1.25, busy: 2 },
   /** Factors by which `recommend` acts on an effect. */

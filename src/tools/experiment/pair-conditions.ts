@@ -7,7 +7,7 @@ import { RECORDED_NOISE, treeNoiseOf, type RecordedEngine } from './recorded-noi
 import type { MeasuredSigns } from './trial-signs.ts'
 
 export interface PairConditions {
-  /** The engine whose recordings apply. */
+  /** The judge uses the recorded noise of this engine. */
   readonly engine: RecordedEngine
   /** The sides have kept their own JVMs. Two equal sets can differ for as long as they live. */
   readonly inOtherJvms: boolean
